@@ -72,13 +72,13 @@ let modules: [Target] = [
     module("FactDefinitions", ["SystemGraph"]),
     module("Budgets", ["SystemGraph"]),
     module("Verification", ["ModelChecking", "SystemGraph"]),
-    module("Analysis", ["Budgets", "FactDefinitions", "Verification"]),
+    module("Analysis", ["Blueprints", "Budgets", "FactDefinitions", "Verification"]),
     module("ProtocolTesting", ["ProtocolModel", "Quantities"]),
     module("Checklist", ["Analysis"]),
     module("Evidence", ["Analysis", "Benchmarks"])),
   folder(
     "Sources/design",
-    module("Design", ["Analysis", "Blueprints"]),
+    module("Design", ["Analysis"]),
     module("StoreSchemas", ["Design"])),
   folder(
     "Sources/result",

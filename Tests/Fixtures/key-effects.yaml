@@ -444,3 +444,21 @@
     buy:
       retries: {attempts: 3, by: operation}
       steps: [{do: claim, writes: {gift: {from: new, to: done}}, tolerates: loss}, {do: order, calls: shop, tolerates: loss}]
+
+# Protocols that a new system only names
+- system: {name: Outlined, stage: greenfield}
+  services: {cards: {external: true, idempotency_keys: true}}
+  stores: {db: {product: postgresql}}
+  data: {orders: {store: db, class: order}}
+  operations:
+    buy: {writes: [orders], calls: [cards], outline: intent-then-call, requirements: {atomicity: eventual}}
+- system: {name: Outlined, stage: greenfield}
+  stores: {db: {product: cassandra, replicas: [eu, us]}}
+  topology: {regions: [eu, us]}
+  data: {notes: {store: db, conflict: merge, written_in: [eu, us], outline: separate-rows}}
+  operations: {edit: {from: [eu, us], reads: [notes], writes: [notes]}}
+- system: {name: Outlined, stage: greenfield}
+  services: {maps: {external: true, rate_limit: 100/s, outline: bounded-misses}}
+  stores: {cache: {product: redis, role: cache, cache: {hit_ratio: 99%}}}
+  data: {routes: {store: cache, derived_from: maps}}
+  operations: {route: {rate: 500/s, reads: [routes]}}

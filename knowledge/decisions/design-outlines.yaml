@@ -1,5 +1,5 @@
-# Outlines: patterns in words that are true for any purpose. They change nothing in the spec. `OutlineParameters` has the
-# figures, and `man dsdesign-rules` describes the keys.
+# Outlines: patterns in words that are true for any purpose. A spec names them under `outline`. `OutlineParameters` has
+# the figures, and `man dsdesign-rules` describes the keys.
 
 - topic: remote-calls
   for: operation
@@ -38,6 +38,7 @@
         - retry-storm
         - handed-over-counts-as-handled
         - no-lost-message
+      provides: [latency, availability]
       problem: ["$subject must not lose its call to $callee, or fail because of it."]
       premise:
         - $callee is `optional`, so $subject does not wait for it.
@@ -381,6 +382,25 @@
         - {if: [manual, writes], say: Whether an attempt with an unknown outcome keeps or releases what it reserved.}
         - *same-thing
         - *polled-rows
+
+# The designer names this outline only to resolve a conflict between a slow or unreliable callee and an SLO.
+- topic: deferred-calls
+  for: operation
+  stage: outlines
+  when: "'respond-pending' in operation.outline && size(operation.effect_calls) > 0"
+  asks: When does {operation.name} make its calls?
+  options:
+    respond-pending:
+      title: Respond before the calls
+      summary: The operation responds with `pending`, and a worker makes its calls.
+      provides: [latency, availability]
+      covers:
+        - callee-slower-than-the-target
+        - more-available-than-its-callee
+        - slower-than-the-target
+        - estimate-below-the-target
+        - latency-slo-missed
+        - availability-slo-missed
 
 # The user gave the steps, but not what coordinates them. The steps stay as they are, and are still checked.
 - topic: stated-sagas

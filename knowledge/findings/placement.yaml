@@ -8,7 +8,7 @@
   let:
     homes: data.stores.filter(s, s.role in ['source-of-truth', 'blob'] && size(s.all_regions) > 0)
     absent: data.written_in.filter(p, !homes.exists(s, s.all_regions.exists(r, (p + '/').startsWith(r + '/'))))
-  when: data.has_homes && size(homes) > 0 && size(absent) > 0
+  when: data.has_homes && data.is_misplaced && size(homes) > 0 && size(absent) > 0
   message: >-
     Each row of {data.name} is written in its home region, but {names(homes)} {pick(homes, 'has', 'have')} no replica in
     {names(absent)}. The rows of {pick(absent, 'that region', 'those regions')} are stored elsewhere.

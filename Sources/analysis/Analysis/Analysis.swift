@@ -22,8 +22,11 @@ public struct Analysis: Sendable {
     let numbers: SystemNumbers
     var clashes: [FeasibilityConflict]
     let verification: VerificationReport
-    let isProposal: Bool
+    let outlines: Outlines
+    let outlined: [Finding]
+    let failureEffects: FailureEffects
     let lazyRequirements: Once<RequirementResults>
+    let lazyBlueprints: Once<Result<[BlueprintDesign], DiagnosticError>>
     // These results are computed on first use, because most output formats omit them.
     var lazyConflictRoots = Once { [String: [Finding]]() }
     var lazyQuestions = Once { [Question]() }
@@ -74,8 +77,12 @@ public struct Analysis: Sendable {
   public var numbers: SystemNumbers { storage.results.numbers }
   /// Sets of requirements that no design can meet on this topology, per operation.
   public var clashes: [FeasibilityConflict] { storage.results.clashes }
+  /// What a failure or a network partition does to each operation.
+  package var failureEffects: FailureEffects { storage.results.failureEffects }
   /// The model checker's results.
   package var verification: VerificationReport { storage.results.verification }
+  /// The protocols that the spec names instead of giving their steps.
+  package var outlines: Outlines { storage.results.outlines }
   /// Whether each requirement is met, and why.
   package var requirements: RequirementResults { storage.results.lazyRequirements.value }
   /// The capacity budgets.

@@ -14,8 +14,7 @@ public struct Analyzer: Sendable {
 
   let knowledge: KnowledgeBase
   private var earlier: VerificationReport?
-  /// Whether the spec is a design for a system that has no architecture yet.
-  private var isProposal = false
+
   /// The operations whose client locations (`from`) were assumed in the unedited spec.
   private var assumedClients: Set<String> = []
   private var targets: Set<Check.ID>?
@@ -32,7 +31,7 @@ public struct Analyzer: Sendable {
     targets = findings?.violatedChecks
     knowledge = analysis.knowledge
     earlier = analysis.verification
-    isProposal = analysis.storage.results.isProposal
+
     simulations = analysis.facts.simulations
     assumedClients = analysis.description.assumedClients
   }
@@ -63,9 +62,10 @@ public struct Analyzer: Sendable {
     let facts = builder.buildWithBudgets()
     let stage = RequirementStage(facts: facts, rules: knowledge.requirements)
     for item in facts.all(.data) { set(item, "needs", needsRecord(stage.needs(of: item), item)) }
-    let needs = facts.all(.operation).map { operation in
+    let needs = zip(facts.all(.operation), facts.graph.operations).map { operation, node in
       let needs = stage.needs(of: operation, stated: stage.stated(operation))
       set(operation, "needs", needsRecord(needs, operation))
+      GuaranteeGap(of: node, needing: needs).fill(operation.record)
       return needs
     }
     return (facts, needs)
@@ -97,10 +97,9 @@ public struct Analyzer: Sendable {
     let verification = Verifier(knowledge: knowledge).verify(
       description, facts: facts, reusing: earlier, fixing: targets, runsChecks: !isQuick)
     pipeline.removeRefuted(by: verification)
-    var checked = RequirementCheck(facts, knowledge, verification: verification)
-      .results(of: operations, budget: isQuick ? nil : options.budgetCheck)
-    let isProposal = isProposal || facts.graph.isUnbuilt
-    pipeline.merge(verification, checked, isProposal: isProposal)
+    let check = RequirementCheck(facts, knowledge, verification: verification)
+    var checked = check.results(of: operations, budget: isQuick ? nil : options.budgetCheck)
+    checked = pipeline.merge(verification, checked)
     if !isQuick { pipeline.addInferred(for: operations) }
     if isFull, let clients = assumedClients(of: facts.graph, in: file, options) {
       pipeline.qualify(by: clients)
@@ -113,8 +112,13 @@ public struct Analyzer: Sendable {
       description: description, facts: facts, knowledge: knowledge, options: options,
       operations: operations, dataNeeds: dataNeeds, decisions: isFull ? decisions : [],
       findings: findings, suppressed: suppressed, commentWarnings: commentWarnings,
-      numbers: numbers, clashes: conflicts, verification: verification, isProposal: isProposal,
-      lazyRequirements: pipeline.requirements(checked, reported: findings, suppressed: suppressed))
+      numbers: numbers, clashes: conflicts, verification: verification, outlines: pipeline.outlines,
+      outlined: pipeline.outlined,
+      failureEffects: check.failures,
+      lazyRequirements: pipeline.requirements(checked, reported: findings, suppressed: suppressed),
+      lazyBlueprints: Once {
+        Result { () throws(DiagnosticError) in try BlueprintDesign.all(in: facts, knowledge) }
+      })
     return Analysis(isFull ? completing(results, open: ruleQuestions + decisionQuestions) : results)
   }
 

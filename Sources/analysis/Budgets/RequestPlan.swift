@@ -222,13 +222,6 @@ struct RequestPlan {
   }
 }
 
-extension DataNode {
-
-  /// The first store of the item that is not a cache, or its first cache if there is no such store.
-  package var home: StoreNode? { stores.first { !$0.isCache } ?? stores.first }
-
-}
-
 extension Node {
   /// The path of one of the node's keys, such as `services.api.concurrency`.
   func path(_ key: String) -> String { "\(record.path).\(key)" }

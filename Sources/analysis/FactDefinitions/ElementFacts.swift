@@ -25,6 +25,9 @@ package enum DataFacts {
           ? $0.node.storesOutsideRegion(in: $0.graph).map(\.record) : [])
     },
     .init(
+      "is_misplaced", .bool, "It is not stored where `written_in` and `home` put its writes."
+    ) { .bool($0.node.placement(in: $0.graph)?.status == .notMet) },
+    .init(
       "rival_owners", .list(.record("operation")),
       "The requests that change this copy, although background work overwrites it from its source."
     ) { .records($0.node.rivalOwners(in: $0.graph).map(\.record)) },

@@ -14,8 +14,12 @@ package struct TargetDesign: Sendable {
   /// Whether the spec describes a system that has no architecture yet.
   package internal(set) var isProposal = false
   package internal(set) var isChanged = false
-  /// The conflict options that the design applies; `nil` if it keeps the stated requirements.
-  package internal(set) var settled: SettledSpec?
+  /// The conflicts of requirements whose recommended option the design takes.
+  package internal(set) var resolutions: [SettledSpec.ResolvedConflict] = []
+  /// The stated requirements that the target spec replaces with weaker ones.
+  package internal(set) var relaxed: [RelaxedRequirement] = []
+  /// Whether the target spec has those requirements as they were stated again.
+  package internal(set) var isRestored = false
   /// Whether the target spec keeps the comments and the layout of the original.
   package internal(set) var keepsLayout = true
   /// The stores that the design adds, completes or replaces.
@@ -34,26 +38,20 @@ package struct TargetDesign: Sendable {
   package internal(set) var migration: [String] = []
   /// Why no design is possible. If there is a reason, the target is the original spec.
   package internal(set) var obstacles: [String] = []
-  /// Whether the spec has a summary or comments, which the designer does not read.
-  package internal(set) var hasProse = false
-  /// The operations that the design omits, because they need an unreasonable cost or cluster size.
-  package internal(set) var declined: [Declined] = []
-  /// One design for each entry of the spec's `uses` section, with the store that holds its tables.
-  package internal(set) var blueprints: [BlueprintDesign] = []
+  /// How the products differ from the vendor-free design that they implement, as sentences.
+  package internal(set) var differences: [String] = []
+  /// The subjects that need an outline only on these products, if the vendor-free design is approved.
+  package internal(set) var productOutlines: [String] = []
   /// Why no product implements the approach, as a sentence. If there is a reason, the stores are vendor-free.
   package internal(set) var noProductReason: String?
   /// Whether the stores are specified only by their replication algorithms, without products.
   package internal(set) var isVendorFree = false
-  /// The replication scheme that the approach chose for each new store, if any.
-  var schemes: [String: Scheme] = [:]
-  /// The score of the approach's vendor-free stores.
-  var approachScore: Score?
-  var lazyProducts = Once<TargetDesign?> { nil }
-  var lazyVendorFree = Once<TargetDesign?> { nil }
-  var broken: [String] = []
-  var selection: Selection = [:]
+  /// The search's result that the spec was written from; `nil` if no store was left to choose.
+  var candidate: Candidate?
+  /// The vendor-free design that the products implement. Its reasons depend on no product, and its
+  /// stores are the algorithms that the benchmarks simulate.
+  package internal(set) var reference: (analysis: Analysis, approach: Approach)?
   var lazyGrowth = Once<GrowthLimit?> { nil }
-  var lazyVerdict = Once<ProposalVerdict?> { nil }
   private var lazyScore: Once<Score>!
 
   init(analysis: Analysis) {
@@ -63,45 +61,34 @@ package struct TargetDesign: Sendable {
   }
 
   private mutating func resetScore() {
-    lazyScore = Once { [analysis, broken] in Score(analysis, breaking: broken) }
+    lazyScore = Once { [analysis, broken = candidate?.sketch.broken ?? []] in
+      Score(analysis, breaking: broken)
+    }
   }
 
   /// The target's defects, missed requirements and cost.
   package var score: Score { lazyScore.value }
-
-  /// What a proposal meets and leaves open; `nil` if there is no proposal.
-  package var verdict: ProposalVerdict? { lazyVerdict.value }
 
   /// How far the design scales; `nil` if it was not searched for, or if the spec states no load.
   ///
   /// - Complexity: The first call runs several analyses.
   package var growth: GrowthLimit? { lazyGrowth.value }
 
-  /// The same proposal on vendor-free stores; `nil` if the design is no proposal, or is vendor-free itself.
-  ///
-  /// - Complexity: The first call runs several analyses.
-  package var vendorFree: TargetDesign? { lazyVendorFree.value }
+  package var blueprints: [BlueprintDesign] { obstacles.isEmpty ? analysis.blueprints : [] }
 
-  /// The same proposal with products; `nil` if the design has products itself, or if none fit.
-  package var withProducts: TargetDesign? { noProductReason == nil ? lazyProducts.value : nil }
-
-  /// The design that a report describes. It has products only if the spec asks for them.
-  package var presented: TargetDesign {
-    let spec = source.description
-    return spec.asksForPrice || !spec.uses.isEmpty ? self : vendorFree ?? self
+  /// Whether the spec has a summary or comments, which the designer does not read.
+  package var hasProse: Bool {
+    source.description.system.value.summary != nil
+      || String(decoding: source.facts.file.bytes, as: UTF8.self).contains(/\s# (?!yaml-language)/)
   }
 
   /// The decisions of the target spec.
   package var approach: Approach { Approach(analysis, proposal: isProposal ? self : nil) }
 
-  /// The conflicts of requirements: those that the design has settled, and then the open ones.
-  package var choicesOfRequirements: [[Finding]] {
-    (settled?.resolutions.map(\.findings) ?? [])
-      + analysis.choices.filter { settled?.isSettled($0[0], in: analysis) != true }
-  }
-
   /// The alternative that would meet a requirement, as sentences with a leading space; empty if there is none.
   package func remedy(for requirement: String) -> String {
+    // The alternatives were scored on the requirements as the resolutions left them.
+    guard resolutions.isEmpty, !score.meets(requirement) else { return "" }
     let design = alternatives.first { other in
       other.score.flaws.allSatisfy { $0.kind == .forbidden } && other.score.meets(requirement)
     }
@@ -113,13 +100,6 @@ package struct TargetDesign: Sendable {
 
   /// The findings of medium or higher severity that no edit closed.
   package var openFindings: [Finding] { analysis.majorFindings }
-
-  /// The open findings that no outline addresses.
-  package var unexplainedFindings: [Finding] {
-    openFindings.filter {
-      !score.outlines.cover($0) && settled?.isSettled($0, in: analysis) != true
-    }
-  }
 
   /// Whether the user's spec has a subject, as opposed to the design having added it.
   package func isUsers(_ subject: Subject) -> Bool {

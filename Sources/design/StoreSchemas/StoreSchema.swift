@@ -1,3 +1,4 @@
+import Analysis
 import Design
 import Knowledge
 import SystemGraph

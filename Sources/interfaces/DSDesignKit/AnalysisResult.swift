@@ -75,9 +75,9 @@ public struct AnalysisResult: Sendable {
   ) throws -> any Sequence<String> {
     var report = stated
     if [.markdown, .json, .html].contains(format) {
-      report = format == .json ? stated.describingTarget(replacesSpec: false) : presented
+      report = presented
       report.evidence = EvidenceSource(report).evidence(
-        options, withCounterexamples: format == .json)
+        options, counterexamplesOf: format == .json ? analysis : nil)
     }
     return try pieces(of: report, format, options: options, triage: triage)
   }
@@ -90,7 +90,7 @@ public struct AnalysisResult: Sendable {
     switch format {
     case .json:
       let baseline = options.baselineName.map { BaselineJSON(fileName: $0, triage).value(findings) }
-      return JSONReport(report.result(), baseline: baseline).pieces()
+      return jsonReport(report, baseline: baseline).pieces()
     case .markdown:
       let result = report.result(options.detail == .full ? .full : .short)
       let markdown = MarkdownReport(result, diagramStyle: options.diagramStyle)
@@ -103,15 +103,21 @@ public struct AnalysisResult: Sendable {
   }
 
   /// The JSON report without evidence, as a tree.
-  package var json: JSONValue {
-    JSONReport(stated.describingTarget(replacesSpec: false).result()).value
+  package var json: JSONValue { jsonReport(presented).value }
+
+  package func jsonReport(_ report: Report, baseline: JSONValue? = nil, withFixes: Bool = true)
+    -> JSONReport
+  {
+    var written = report.isProposal ? stated.besideProposal : nil
+    written?.evidence.counterexamples = report.evidence.counterexamples
+    return JSONReport(
+      report.result(), written: written?.result(), baseline: baseline, withFixes: withFixes)
   }
 
   /// Returns the result as if it had been read from a saved JSON report. Designs are compared in
   /// this form, because either one can come from such a report.
   package func recorded() throws(DiagnosticError) -> RecordedReport {
-    let described = stated.describingTarget(replacesSpec: false)
-    let json = JSONReport(described.result(), withFixes: false).value
+    let json = jsonReport(presented, withFixes: false).value
     let (report, problems) = RecordedReport.read(json, analysis.facts.file.name)
     guard let report else { throw DiagnosticError(problems) }
     return report

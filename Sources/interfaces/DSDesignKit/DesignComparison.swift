@@ -69,7 +69,7 @@ extension AnalysisResult {
   /// - Throws: If the spec has no architecture, and none can be proposed.
   func scored() throws(DiagnosticError) -> ScoredDesign {
     guard ScoredDesign.isUnbuilt(analysis) else { return ScoredDesign(analysis) }
-    let target = stated.target
+    let target = stated.deployment
     if let target, target.obstacles.isEmpty { return ScoredDesign(target, of: analysis) }
     throw DiagnosticError(
       target?.obstacles.map(MarkdownText.plain).joined(separator: " ")

@@ -52,7 +52,7 @@ extension AnalysisResult {
   /// - Throws: If the spec is too large.
   /// - Complexity: Runs several analyses on each call.
   public func design() throws(DiagnosticError) -> DesignResult {
-    guard let sections = TargetSections(stated) else {
+    guard let sections = TargetSections(deploying: stated) else {
       throw DiagnosticError(
         "a design needs a spec of at most \(Designer.sizeLimit / 1000) kB",
         help: "design one part of the system at a time, or run 'dsdesign fix --all'")

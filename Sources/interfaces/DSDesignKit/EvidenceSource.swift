@@ -61,11 +61,11 @@ package struct EvidenceSource {
     ReportRecheck(earlier, of: report.recommendations, design: design, file: report.sourceName)
   }
 
-  func evidence(_ options: ReportOptions, withCounterexamples: Bool) -> EvidenceReport {
+  func evidence(_ options: ReportOptions, counterexamplesOf spec: Analysis?) -> EvidenceReport {
     guard let depth = options.evidence.depth else { return EvidenceReport() }
     let planner = EvidencePlanner(
       report.recommendations, depth: depth, seconds: options.evidenceBudget?.inSeconds)
-    return (withCounterexamples ? planner.report(for: analysis) : planner.comparisons()).adding(
+    return (spec.map(planner.report(for:)) ?? planner.comparisons()).adding(
       options.timings)
   }
 }

@@ -293,7 +293,7 @@ package final class StoreNode: ComponentNode, @unchecked Sendable {
 
   package override var places: [Place] { nodes.nodes.map(\.place) }
   /// The locations of all instances, including those of a per-region or per-zone store.
-  let allPlaces: [Place]
+  package let allPlaces: [Place]
   package override var run: OperationalProfile { value.run }
   package override var zoneLossStops: Bool? {
     tolerance?.zoneLossStops
@@ -417,7 +417,6 @@ package final class OperationNode: Node, @unchecked Sendable {
     (writtenStores + readStores).first { $0.scheme.hasLeader && $0.value.per == nil }?
       .nodes.leader?.region
   }
-
 }
 
 package final class CoordinationNode: Node, @unchecked Sendable {

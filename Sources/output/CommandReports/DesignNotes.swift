@@ -21,14 +21,24 @@ package struct DesignNotes: Sendable {
 
   /// A summary of the target design, with the caveats that a user must know before using it.
   package var markdown: String {
-    let open = (target.verdict?.findings ?? []).prefix(10).map {
+    let open = (target.isProposal && target.obstacles.isEmpty ? target.shownFindings : []).prefix(
+      10
+    ).map {
       "Open (\($0.rule.severity.rawValue)): \($0.label.phrase)"
     }
     let nonDefaultStores = target.stores.compactMap { store in
       store.justification.map { "Why \(store.product) for \(MarkdownText.code(store.name)): \($0)" }
     }
+    let options = target.resolutions.map {
+      "To resolve a conflict, it assumes \($0.editsText). `dsdesign analyze` gives the other options."
+    }
+    let differences =
+      target.differences.isEmpty
+      ? []
+      : ["It differs from the design in the report. " + target.differences.joined(separator: " ")]
     let lines =
-      nonDefaultStores + sections.relaxations + (target.isProposal ? [] : sections.atRisk) + open
+      options + differences + nonDefaultStores + sections.relaxations
+      + (target.isProposal ? [] : sections.atRisk) + open
     let headline =
       target.isProposal
       ? "\(sections.headline.markdown) \(sections.summary)" : sections.summary

@@ -47,12 +47,12 @@ struct SummarySection {
 
   private var decision: String {
     switch result.verdict.value.status {
-    case .fallsShort: return "Do not approve as proposed"
+
     case .notReady: return "Do not approve as specified"
-    case .open, .incomplete: return "Do not approve yet"
+    case .incomplete: return "Do not approve yet"
     case .toVerify: return "Approve only after verification"
     case .atRisk: return "Approve only if a named owner accepts what is at risk"
-    case .complete, .nothingSerious, .nothingFound: break
+    case .nothingSerious, .nothingFound: break
     }
     let risks = result.risks.value
     if risks.contains(where: \.lacksOwner) {

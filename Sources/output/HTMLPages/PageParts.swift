@@ -48,10 +48,10 @@ package struct PageParts {
     let charts = result.charts.value
     verdictStyle =
       switch result.verdict.value.status {
-      case .notReady, .fallsShort: "critical"
-      case .incomplete, .toVerify, .atRisk, .open: "medium"
+      case .notReady: "critical"
+      case .incomplete, .toVerify, .atRisk: "medium"
       case .nothingSerious: "low"
-      case .nothingFound, .complete: "clear"
+      case .nothingFound: "clear"
       }
     figures[PageAnchor.topology.text] = TopologyFigure(topology: charts.topology).figure?.html
     figures[PageAnchor.dataFlow.text] =

@@ -1,23 +1,42 @@
+import Diagnostics
 import JSONDocument
 import ReportModel
 
 /// Renders a result in version 1 of the JSON format (`dsdesign schema --report`).
 package struct JSONReport: Sendable {
   private let result: ReportResult
+  private let written: ReportResult?
   private let baseline: JSONValue?
   private let withFixes: Bool
 
   /// The members that a report can have, in order.
   private static let keys = [
-    "dsdesign", "scan", "system", "verdict", "requirements", "counts", "assumptions", "operations",
+    "dsdesign", "scan", "system", "proposal", "verdict", "requirements", "counts", "assumptions",
+    "operations",
     "stores", "labels", "products", "target", "approach", "decisions", "baseline", "findings",
     "questions", "conflicts", "steps", "plan", "next_steps", "numbers", "budgets",
     "budgets_not_checked", "first_bottleneck", "evidence", "evidence_left_out", "verification",
   ]
 
-  /// Creates a JSON report. `baseline` is the comparison with a baseline report, if any.
-  package init(_ result: ReportResult, baseline: JSONValue? = nil, withFixes: Bool = true) {
-    (self.result, self.baseline, self.withFixes) = (result, baseline, withFixes)
+  /// The members that describe the spec as written, even if the others describe its proposal.
+  private static let writtenKeys = [
+    "system", "counts", "baseline", "findings", "questions", "conflicts",
+  ]
+
+  /// Creates a JSON report.
+  ///
+  /// - Parameters:
+  ///   - result: The result to write.
+  ///   - written: The result for the spec as written, if `result` is that of its proposal.
+  ///   - baseline: The comparison with a baseline report, if any.
+  ///   - withFixes: Whether to include the fixes and the plan.
+  package init(
+    _ result: ReportResult, written: ReportResult? = nil, baseline: JSONValue? = nil,
+    withFixes: Bool = true
+  ) {
+    (self.result, self.written, self.baseline, self.withFixes) = (
+      result, written, baseline, withFixes
+    )
   }
 
   /// The document, with one list item per line and a trailing newline.
@@ -37,7 +56,17 @@ package struct JSONReport: Sendable {
 
   private func document(scan: JSONValue?) -> JSONSection {
     var members = result.data(withFixes)
-    (members["dsdesign"], members["counts"]) = (.value(1), .value(result.counts.json))
+    if let written {
+      let files = result.system.file.files.map { file -> JSONValue in
+        ["name": .string(file.name), "text": .string(String(decoding: file.bytes, as: UTF8.self))]
+      }
+      members["proposal"] = .object([
+        ("as_written", .value(.array(Self.writtenKeys.map(JSONValue.string)))),
+        ("files", .value(.array(files))), ("findings", members["findings"] ?? .value(.array([]))),
+      ])
+      members.merge(written.data(withFixes).filter { Self.writtenKeys.contains($0.key) }) { $1 }
+    }
+    (members["dsdesign"], members["counts"]) = (.value(1), .value((written ?? result).counts.json))
     (members["scan"], members["baseline"]) = (scan.map { .value($0) }, baseline.map { .value($0) })
     if result.system.hasSpec {
       members["verdict"] = .value(result.verdict.value.json)

@@ -16,7 +16,7 @@ extension ReportResult {
       return [
         verdict.value.isApproved || !system.hasSpec
           ? "No urgent problems. Go through the failure checklist before the next topology change."
-          : "No step is urgent, but the verdict is \(verdict.value.status.rawValue). See `requirements` and `questions`."
+          : "No step is urgent, but the verdict is \(verdict.value.code). See `requirements` and `questions`."
       ]
     }
     func listed(_ names: [String]) -> String { names.isEmpty ? "" : " (\(English.list(names)))" }
@@ -38,7 +38,7 @@ extension ReportResult {
 }
 
 extension ReportedVerdict {
-  var json: JSONValue { ["status": .string(status.rawValue), "approved": .bool(isApproved)] }
+  var json: JSONValue { ["status": .string(code), "approved": .bool(isApproved)] }
 }
 
 extension ReportedRequirement {

@@ -44,10 +44,12 @@ extension MarkdownReport {
       return [label + (row.isAccepted ? " (accepted)" : ""), row.reason]
         + (outcomes.map { [$0[row.path] ?? "–"] } ?? [])
     }
-    let lines = shown.groups { cells($0) + $0.otherReasons }
-    let limit =
-      isFull || rows.allSatisfy { $0.support == nil }
-      ? 5 * ReportResult.rowLimit : Self.requirementLimit
+    let lines = shown.groups { cells($0).prefix(2) + $0.otherReasons }
+    // A key that is not met or was relaxed does not displace a requirement.
+    let extra = lines.prefix(ReportResult.rowLimit).count {
+      $0[0].status == .notMet && $0[0].support == nil
+    }
+    let limit = isFull ? 5 * ReportResult.rowLimit : Self.requirementLimit + extra
     let rest = lines.dropFirst(limit).flatMap(\.self).groups(by: \.status).map {
       "\($0.count) \($0[0].status.label)"
     }
@@ -57,7 +59,7 @@ extension MarkdownReport {
       : "\n\n`\(isFull ? "--format json" : "--detail full")` lists the remaining requirements (\(Phrasing.joined(rest)))."
     return MarkdownText.table(
       ["requirement", "result", "reason"] + (outcomes == nil ? [] : ["after the plan"]),
-      lines.prefix(limit).flatMap { alike in
+      lines.prefix(limit).flatMap { $0.groups(by: cells) }.flatMap { alike in
         // If a requirement's result has several reasons, give each reason its own table row.
         ([alike[0].reason] + alike[0].otherReasons.prefix(self.limit(2))
           + [omission(alike[0].otherReasons.count - self.limit(2), "reason")].compactMap(\.self))

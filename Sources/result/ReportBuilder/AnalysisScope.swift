@@ -10,11 +10,10 @@ package struct AnalysisScope {
   private let analysis: Analysis
   private let coverage: String
   private let verdict: Verdict
-  private let proposal: TargetDesign?
 
   package init(_ report: Report) {
     analysis = report.analysis
-    (verdict, proposal) = (report.verdict, report.isProposal ? report.target : nil)
+    verdict = report.verdict
     let verification = analysis.verification
     let hasUnreported = verification.violations.contains { !$0.isReported }
     let note =
@@ -47,18 +46,26 @@ package struct AnalysisScope {
 
   /// Returns a clause for each thing that the analysis did not check, most important first.
   func unchecked(limit: Int) -> [String] {
-    let all = [lockedRows, outages] + (proposal.map(unchecked(in:)) ?? uncheckedInSpec)
-    let clauses = all.compactMap(\.self)
+    let clauses = uncheckedProtocols + ([outages] + uncheckedInSpec).compactMap(\.self)
     return clauses.count - 1 > limit
       ? clauses.prefix(limit) + ["and \(clauses.count - limit) more things (`--detail full`)"]
       : clauses
+  }
+
+  /// The clauses on what the model checker cannot see of the operations' protocols.
+  var uncheckedProtocols: [String] {
+    let outlined = analysis.outlines.wholeOperations
+    let races = clause(outlined) {
+      "races that involve \($0), because the spec has no `steps` for \(outlined.count == 1 ? "it" : "them") yet"
+    }
+    return [lockedRows, races].compactMap(\.self)
   }
 
   /// A caveat for operations that guard an insert with a row lock. The model checker has only one
   /// row per data item, so it cannot tell whether competing requests lock the same row.
   private var lockedRows: String? {
     let pairs = analysis.facts.graph.operations.filter { operation in
-      proposal?.blueprints.owning(operation.name) == nil
+      analysis.description.blueprints.owner(of: operation.name, in: "operations") == nil
         && operation.plan.steps.contains {
           ($0.guardKind.value ?? operation.plan.guardKind.value) == .rowLock
         }
@@ -81,25 +88,12 @@ package struct AnalysisScope {
     let graph = analysis.facts.graph
     let hasOutage = graph.description.topology?.value.links.values.contains { $0.outage != nil }
     let exposed = graph.operations.filter { operation in
-      operation.plan.requirements.deadline != nil && proposal == nil
+      operation.plan.requirements.deadline != nil
         && (hasOutage == true || operation.calls.contains(where: \.isExternal))
     }
     return clause(exposed.map(\.name)) {
       "whether \($0) can meet the `deadline` while \(hasOutage == true ? "a link" : "an external service") is down"
     }
-  }
-
-  private func unchecked(in proposal: TargetDesign) -> [String?] {
-    [
-      proposal.noProductReason.map { _ in "any product, its capacity and its price" },
-      clause(proposal.choices.outlinedOperations) {
-        "races that involve \($0), because the spec has no `steps` for \(proposal.choices.outlinedOperations.count == 1 ? "it" : "them") yet"
-      },
-      proposal.verdict?.undecidedChecks ?? 0 == 0
-        ? nil : "the checks that `dsdesign verify` on the target spec shows as undecided",
-      proposal.hasProse
-        ? "any requirement that is stated only in the summary or in a comment" : nil,
-    ]
   }
 
   private var uncheckedInSpec: [String?] {

@@ -42,7 +42,6 @@ struct OperationStatus {
         }
       }
     }
-
   }
 
   /// The highest severity of the confirmed findings on the operation itself.
@@ -79,7 +78,7 @@ struct OperationStatus {
         $0.isStated ? MarkdownText.tableCode($0.kind.rawValue) : inferredName(operation)
       })
     let summary = deciding.first.map {
-      let label = Answer($0.conclusion).status.label
+      let label = $0.conclusion.status.label
       return "\(worst == .notMet ? "**\(label)**" : label): \(names.joined(separator: ", "))"
     }
     // Count findings about the operation's brokers as risks to it, like those about the stores that

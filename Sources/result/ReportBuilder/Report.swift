@@ -12,7 +12,7 @@ import Verification
 ///
 /// `result` turns it into the plain values that the renderers see.
 package struct Report: Sendable {
-  package private(set) var analysis: Analysis
+  package internal(set) var analysis: Analysis
   /// The simulation results that support the analysis.
   package var evidence: EvidenceReport
   /// Decisions grouped by topic, recommendation and current option.
@@ -33,21 +33,19 @@ package struct Report: Sendable {
   private let lazySteps: Once<(major: [FindingSummary.Entry], minor: [FindingSummary.Entry])>
   /// The plan limited to medium or higher severity, and the complete plan.
   private let plans: (major: Once<RepairPlan>, all: Once<RepairPlan>)
-  private let lazyVerdict: Once<Verdict>
+  var lazyVerdict: Once<Verdict>
   private let lazySimpler: Once<SimplerDesign?>
-  private var lazyTarget: Once<TargetDesign?>
-  private var lazyApproach: Once<ApproachText>
-  /// The name of the user's spec. For a proposal, `analysis` is of the generated spec instead.
-  package private(set) var sourceName: String
+  var lazyTarget: Once<TargetDesign?>
+  var lazyDeployment: Once<TargetDesign?>
+  var lazyApproach: Once<ApproachText>
+  /// The name of the user's spec, which is not that of `analysis` if the designer wrote the spec.
+  package internal(set) var sourceName: String
   /// Maps lines of a generated spec to the user's spec; `nil` if the user's spec was analyzed.
-  package private(set) var sourceMap: SourceMap?
+  package internal(set) var sourceMap: SourceMap?
   /// Every decision that applies to the system, including those that the target design leaves open.
   package private(set) var applicableDecisions: [Decision]
   /// Whether this report was returned by `describingTarget`, and so has the target's decisions.
   package private(set) var describesTarget = false
-  /// For a proposal, a second report that analyzes the generated spec and supplies the build steps.
-  /// It is set only if this report analyzes the user's spec (`replacesSpec` is `false`).
-  private(set) var presented: Once<Report>?
 
   package init(
     _ analysis: Analysis, evidence: EvidenceReport = EvidenceReport(),
@@ -95,7 +93,8 @@ package struct Report: Sendable {
       Once { PlanSearch.plan(steps.value.minor.map(\.step), after: first.value, patches: hasSpec) }
     )
     lazyVerdict = Once { Verdict(analysis) }
-    lazyTarget = Once { hasSpec ? Designer.target(of: analysis, plan: first) : nil }
+    let target = Once { hasSpec ? Designer.target(of: analysis, plan: first) : nil }
+    (lazyTarget, lazyDeployment) = (target, Once { target.value.map(Designer.deployment) })
     lazyApproach = Once { ApproachText(Approach(analysis), of: analysis) }
     lazySimpler = Once { hasSpec ? SimplerDesign(analysis) : nil }
     sourceName = analysis.facts.file.name
@@ -109,51 +108,25 @@ package struct Report: Sendable {
   /// - Complexity: The first call runs several analyses.
   package var target: TargetDesign? { lazyTarget.value }
 
+  /// The target design with a product for each store.
+  package var deployment: TargetDesign? { lazyDeployment.value }
+
   /// A much smaller design that meets an existing system's requirements. The first call can run the
   /// designer.
-  var simplerDesign: SimplerDesign? { isProposal ? nil : lazySimpler.value }
+  var simplerDesign: SimplerDesign? { lazySimpler.value }
 
   /// The decisions of the proposal, or those that the existing system has made.
   var approach: ApproachText { lazyApproach.value }
 
-  /// Whether the report proposes an architecture for a system that has none.
-  package var isProposal: Bool { describesTarget && target?.isProposal == true }
-
   /// Returns the report to print, which shows the decisions of the target design.
-  ///
-  /// - Parameter replacesSpec: Whether the report for a proposal analyzes the generated spec
-  ///   instead of the user's spec, which has no design to check. If `true`, requirement conflicts
-  ///   are resolved as recommended.
-  package func describingTarget(replacesSpec: Bool = true) -> Report {
-    let settled =
-      replacesSpec && hasSpec ? Designer.settledTarget(of: analysis, stated: lazyTarget) : nil
-    guard let design = settled ?? target else { return self }
-    let target = replacesSpec ? design.presented : design
-    var report = self
-    if target.isProposal, replacesSpec {
-      report = Report(target.analysis, evidence: evidence)
-      (report.lazyTarget, report.sourceName) = (Once { target }, sourceName)
-      if target.isChanged {
-        report.sourceMap = SourceMap(from: target.analysis.facts.file, to: analysis.facts.file)
-      }
-    }
-    if target.isProposal, !replacesSpec { report.presented = Once { describingTarget() } }
-    if target.isProposal {
-      report.lazyApproach = Once {
-        let shown = design.presented
-        return ApproachText(shown.approach, of: shown.analysis)
-      }
-    }
-    if target.isProposal, target.isChanged {
-      report.analysis = report.analysis.settlingClashes { name in
-        target.score.shortfalls.filter { $0.subject == name }.map(\.requirement)
-      }
-    }
+  package func describingTarget() -> Report {
+    guard let target else { return self }
+    var report = proposing(target) ?? self
     // For subjects with conflicting requirements, keep the analysis's recommended option instead of
     // the option that the target uses.
     let conflicted = Set(report.analysis.choices.joined().map(\.subject.path))
     let used = Dictionary(grouping: target.analysis.decisions, by: \.subject.path)
-    let outlined = target.isProposal ? report.approach.explained.filter(\.isToImplement) : []
+    let outlined = report.approach.explained.filter(\.isToImplement)
     report.analysis = report.analysis.choosing { decision in
       let (topic, subject) = (decision.topic, decision.subject)
       if topic.decides != nil, conflicted.contains(subject.path) { return nil }
@@ -223,33 +196,17 @@ package struct Report: Sendable {
       analysis.findings, suppressed: analysis.suppressed.count)
   }
 
-  /// The requirement results of an existing system's blueprints. For a proposal, see
-  /// `ProposalVerdict`.
-  var blueprintNeeds: [ProposalVerdict.Row] {
-    analysis.description.uses.isEmpty || target?.isProposal != false
-      ? [] : target?.blueprintNeeds ?? []
-  }
+  package var verdict: Verdict { lazyVerdict.value }
 
+  /// A sentence for each need under `uses` that is not met.
   package var blueprintShortfalls: [String] {
-    blueprintNeeds.filter { $0.answer.status == .missed && $0.need.subject != nil }.map {
-      "**It does not meet** \(MarkdownText.code($0.need.key)) for \(MarkdownText.code($0.need.path[1])). \($0.answer.how)"
+    (analysis.description.uses.isEmpty ? [] : analysis.keyResults).filter {
+      $0.conclusion.status == .notMet && $0.path[0] == "uses"
+    }.map {
+      "**It does not meet** \(MarkdownText.code($0.key)) for \(MarkdownText.code($0.path[1])). \($0.conclusion.sentence)"
     }
   }
 
-  package var verdict: Verdict {
-    let needs = blueprintNeeds
-    func claims(_ status: Answer.Status) -> [Verdict.Claim] {
-      needs.filter { $0.answer.status == status }.map {
-        .init(name: $0.need.key, subject: $0.need.subject ?? "")
-      }
-    }
-    return needs.isEmpty
-      ? lazyVerdict.value
-      : Verdict(analysis, notMet: claims(.missed), notShown: claims(.notDesigned))
-  }
-
-  /// The findings that are not accepted risks.
-  package var openFindingGroups: [FindingGroup] { findingGroups.filter { !$0.isAccepted } }
 }
 
 extension Finding {
@@ -286,23 +243,8 @@ package struct DecisionGroup: Sendable {
   package var isProposed: Bool { current != choice && !isOptional }
 
   static func groups(_ decisions: [Decision]) -> [DecisionGroup] {
-    struct Key: Hashable {
-      let topic: String
-      let choice: Int
-      let current: Int?
-    }
-    var order: [Key] = []
-    var members: [Key: [Decision]] = [:]
-    for decision in decisions {
-      let key = Key(
-        topic: decision.topic.id, choice: decision.choice, current: decision.current)
-      if members[key] == nil { order.append(key) }
-      members[key, default: []].append(decision)
-    }
-    return order.map { key in
-      let decisions = members[key]!
-      return DecisionGroup(
-        topic: decisions[0].topic, choice: key.choice, current: key.current, decisions: decisions)
+    decisions.groups { ($0.topic.id + " \($0.choice) \($0.current ?? -1)") }.map {
+      DecisionGroup(topic: $0[0].topic, choice: $0[0].choice, current: $0[0].current, decisions: $0)
     }
   }
 }
@@ -324,16 +266,10 @@ package struct FindingGroup: Sendable {
   package var isAccepted: Bool { findings.allSatisfy(\.isAccepted) }
 
   static func groups(_ findings: [Finding]) -> [FindingGroup] {
-    var order: [String] = []
-    var members: [String: [Finding]] = [:]
-    for finding in findings {
-      let isAccepted = finding.isAccepted
-      let key =
-        finding.rule.id + (isAccepted ? " accepted" : "") + (finding.isPresumed ? " presumed" : "")
+    findings.groups { finding in
+      finding.rule.id + (finding.isAccepted ? " accepted" : "")
+        + (finding.isPresumed ? " presumed" : "")
         + (finding.rule.isSearched ? " \(finding.rule.title) \(finding.rule.severity)" : "")
-      if members[key] == nil { order.append(key) }
-      members[key, default: []].append(finding)
-    }
-    return order.map { FindingGroup(rule: members[$0]![0].rule, findings: members[$0]!) }
+    }.map { FindingGroup(rule: $0[0].rule, findings: $0) }
   }
 }

@@ -46,30 +46,20 @@ extension ReportedEvidence {
 }
 
 extension Report {
-  /// The recommendations to benchmark: the proposed design, or else the major steps with their
-  /// patches.
-  package var recommendations: Recommendations {
-    if let target, target.isProposal {
-      // Benchmark the vendor-free design, whose stores match the simulated algorithms, unless the
-      // user has chosen a product.
-      let design =
-        target.source.description.namesProduct ? target : target.vendorFree ?? target
-      return Recommendations(
-        proposed: design.analysis, decisions: design.approach.leading,
-        outlined: Set(design.choices.filter { $0.outline != nil }.map(\.subject)))
-    }
+  /// The major steps with their patches, and the decisions in use.
+  var plannedRecommendations: Recommendations {
     let (plan, prose) = (plan(), Prose(analysis))
     let steps = plan.steps.indices.prefix(ReportResult.rowLimit).flatMap {
       StepPart.all(of: $0, in: plan, prose: prose)
     }.filter { !$0.isFollowUp }.map {
       Recommendations.Step(finding: $0.findings[0], fixes: $0.fixes.map(\.fix))
     }
-    return Recommendations(existing: analysis, steps: steps, decisions: approach.approach.leading)
+    return Recommendations(analysis, steps: steps, decisions: approach.approach.leading)
   }
 }
 
 extension Approach {
-  fileprivate var leading: [Recommendations.Decision] {
+  var leading: [Recommendations.Decision] {
     decisions.map { .init(topic: $0.topic.id, option: $0.option.id, subjects: $0.subjects) }
   }
 }

@@ -1,54 +1,42 @@
 import Analysis
-import Design
-import Knowledge
+import Grouping
 import Markup
 import ReportModel
 import SystemGraph
 import TextFormatting
 
-/// Each stated requirement with its result and reason, for an existing system or a proposal.
+/// Each requirement with its result and reason.
 struct RequirementTable {
   /// One requirement. Its texts are built on demand, because there can be tens of thousands of
   /// rows.
   indirect enum Row: Sendable {
-    case analyzed(StatedRequirement)
-    case designed(ProposalVerdict.Row)
+    case stated(StatedRequirement)
+    case key(KeyResult)
 
-    var stated: StatedRequirement? { if case .analyzed(let stated) = self { stated } else { nil } }
-    var isImplied: Bool { if case .designed(let row) = self { row.isImplied } else { false } }
-    var status: Answer.Status { stated.map { Answer.Status($0.status) } ?? answer.status }
+    var stated: StatedRequirement? { if case .stated(let stated) = self { stated } else { nil } }
+
+    var conclusion: Conclusion {
+      switch self {
+      case .stated(let stated): stated.conclusion
+      case .key(let result): result.conclusion
+      }
+    }
 
     var path: [String] {
       switch self {
-      case .analyzed(let stated): stated.path
-      case .designed(let row): row.need.path
+      case .stated(let stated): stated.path
+      case .key(let result): result.path
       }
     }
+
+    /// Its key, or the name of an invariant.
+    var name: String { stated?.name ?? path[path.count - 1] }
 
     /// The requirement, as a code span.
     var text: String {
       switch self {
-      case .analyzed(let stated): MarkdownText.code(stated.text)
-      case .designed(let row): row.need.text
-      }
-    }
-
-    var answer: Answer {
-      switch self {
-      case .designed(let row): return row.answer
-      case .analyzed(let stated):
-        var answer = Answer(stated.conclusion)
-        if stated.results.count > 1 {
-          answer = answer.naming(
-            among: stated.results.map { ($0.subject.name, Answer($0.conclusion)) })
-        }
-        if let risk = stated.results.lazy.compactMap(\.acceptance).first {
-          answer.how +=
-            risk.isExpired
-            ? " Its acceptance ended on \(risk.until ?? "")."
-            : risk.because.map { " Accepted: \(code($0))." } ?? ""
-        }
-        return answer
+      case .stated(let stated): MarkdownText.code(stated.text)
+      case .key(let result): MarkdownText.code(result.text)
       }
     }
   }
@@ -56,22 +44,8 @@ struct RequirementTable {
   /// The rows, worst result first.
   let rows: [Row]
 
-  init(_ rows: [Row]) {
-    self.rows = Answer.Status.allCases.reversed().flatMap { status in
-      rows.filter { $0.status == status }
-    }
-  }
-
-  init(_ report: Report) {
-    if report.isProposal {
-      self.init((report.target?.verdict?.rows ?? []).map(Row.designed))
-    } else {
-      self.init(report.analysis, blueprintNeeds: report.blueprintNeeds)
-    }
-  }
-
-  /// Builds the table from the analysis of a spec, without using a proposal's verdict.
-  init(_ analysis: Analysis, blueprintNeeds: [ProposalVerdict.Row]) {
+  /// - Parameter relaxed: The requirements that were given up to obtain the analyzed spec.
+  init(_ analysis: Analysis, relaxed: [KeyResult] = []) {
     let blueprints = analysis.description.blueprints
     // A blueprint instance has its own rows, so omit the met requirements of its generated entries.
     let own = analysis.requirements.stated.filter { stated in
@@ -79,7 +53,9 @@ struct RequirementTable {
         || !stated.conclusion.holds
         || stated.kind == .invariants
     }
-    self.init(own.map(Row.analyzed) + blueprintNeeds.map(Row.designed))
+    let all = relaxed.map(Row.key) + own.map(Row.stated) + analysis.keyResults.map(Row.key)
+    let byStatus = Dictionary(grouping: all, by: \.conclusion.status)
+    rows = Conclusion.Status.allCases.reversed().flatMap { byStatus[$0] ?? [] }
   }
 
   var reported: [ReportedRequirement] { rows.map(\.reported) }
@@ -87,32 +63,76 @@ struct RequirementTable {
 
 extension RequirementTable.Row {
   var reported: ReportedRequirement {
-    let answer = answer
-    var row = ReportedRequirement(path: path, text: text, reason: answer.how, status: .init(status))
-    row.otherReasons = Array(answer.others.prefix(ReportResult.rowLimit))
-    (row.isAccepted, row.isImplied) = (stated?.isAccepted == true, isImplied)
-    row.support = stated.map {
-      .init(
-        basis: $0.conclusion.basis.rawValue, subjects: unique($0.deciding.map(\.subject.name)),
-        finding: $0.finding?.fingerprint)
+    let reasons = stated?.reasons ?? [conclusion.sentence]
+    var row = ReportedRequirement(
+      path: path, text: text, reason: reasons[0], status: .init(conclusion.status))
+    row.otherReasons = Array(reasons.dropFirst().prefix(ReportResult.rowLimit))
+    switch self {
+    case .stated(let stated):
+      row.isAccepted = stated.isAccepted
+      row.support = .init(
+        basis: stated.conclusion.basis.rawValue,
+        subjects: unique(stated.deciding.map(\.subject.name)),
+        finding: stated.finding?.fingerprint)
+    case .key(let result): row.isAccepted = result.isAccepted
     }
     return row
   }
 }
 
+extension StatedRequirement {
+  /// The reason for the result, and then those of other subjects that fall short in the same way. A
+  /// reason names its subjects unless it applies to all.
+  fileprivate var reasons: [String] {
+    let acceptance =
+      results.lazy.compactMap(\.acceptance).first.map { risk in
+        risk.isExpired
+          ? " Its acceptance ended on \(risk.until ?? "")."
+          : risk.because.map { " Accepted: \(code($0))." } ?? ""
+      } ?? ""
+    let main = conclusion.sentence
+    guard results.count > 1, case let alike = results.groups(by: \.conclusion.sentence),
+      alike.count > 1
+    else { return [main + acceptance] }
+    func addressed(_ group: [RequirementResult]) -> String {
+      let (reason, names) = (
+        group[0].conclusion.sentence, codes(unique(group.map(\.subject.name))) ?? ""
+      )
+      return reason.contains(names) ? reason : "For \(names), \(English.lowercasingFirst(reason))"
+    }
+    let first = alike.first { $0[0].conclusion.sentence == main }.map(addressed) ?? main
+    guard status != .met else {
+      return [
+        first + (conclusion.ratio > 0 ? " The other operations do at least as well." : "")
+          + acceptance
+      ]
+    }
+    return [first + acceptance]
+      + alike.filter { $0[0].conclusion.status == status && $0[0].conclusion.sentence != main }.map(
+        addressed)
+  }
+}
+
+extension Conclusion {
+  /// The reason, as a sentence.
+  var sentence: String {
+    (clause.hasPrefix("dsdesign") ? clause : English.capitalized(clause)) + "."
+  }
+}
+
 extension ReportedRequirement.Status {
-  init(_ status: Answer.Status) {
+  init(_ status: Conclusion.Status) {
     self =
       switch status {
       case .met: .met
       case .metIf: .metIf
-      case .yoursToBuild: .toImplement
-      case .notDesigned: .notShown
-      case .missed: .notMet
+      case .toImplement: .toImplement
+      case .notShown: .notShown
+      case .notMet: .notMet
       }
   }
 }
 
-extension Answer.Status {
+extension Conclusion.Status {
   var label: String { ReportedRequirement.Status(self).label }
 }

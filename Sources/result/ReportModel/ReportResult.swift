@@ -32,28 +32,28 @@ package struct ReportResult: Sendable {
   /// The maximum number of rows in a table or list. The JSON report has no limit.
   package static let rowLimit = 40
 
-  package let system: ReportedSystem
+  package var system: ReportedSystem
   package let detail: Detail
   package let knowledge: KnowledgeBase
   /// Whether the findings were compared with a baseline.
   package let isCompared: Bool
   package let counts: FindingCounts
-  package let verdict: Once<ReportedVerdict>
+  package var verdict: Once<ReportedVerdict>
   /// The requirements, worst result first.
-  package let requirements: Once<[ReportedRequirement]>
-  package let conflicts: Once<[ReportedConflict]>
-  package let context: Once<ReportedContext>
-  package let approach: Once<ReportedApproach>
-  package let recommendation: Once<ReportedRecommendation>
-  package let plan: Once<ReportedPlan>
+  package var requirements: Once<[ReportedRequirement]>
+  package var conflicts: Once<[ReportedConflict]>
+  package var context: Once<ReportedContext>
+  package var approach: Once<ReportedApproach>
+  package var recommendation: Once<ReportedRecommendation>
+  package var plan: Once<ReportedPlan>
   /// The target design; `nil` if there is no spec, or the spec is too large.
-  package let target: Once<ReportedTarget?>
-  package let tradeOffs: Once<ReportedTradeOffs>
+  package var target: Once<ReportedTarget?>
+  package var tradeOffs: Once<ReportedTradeOffs>
   package let failures: Once<ReportedFailures>
   package let figures: Once<ReportedFigures>
-  package let charts: Once<ReportedCharts>
+  package var charts: Once<ReportedCharts>
   package let evidence: ReportedEvidence
-  package let followUp: Once<ReportedFollowUp>
+  package var followUp: Once<ReportedFollowUp>
   /// All findings, most important first and accepted risks last.
   package let findings: Once<[ReportedFinding]>
   /// One step per cause of open findings. Unlike `plan`, this always includes minor findings and a
@@ -115,15 +115,14 @@ package struct ReportedSystem: Sendable {
   /// Whether the system was read from a spec rather than from deployment files.
   package let hasSpec: Bool
   /// Whether the result describes a proposed architecture for a system that has none.
-  package let isProposal: Bool
+  package var isProposal = false
   /// The date against which accepted risks were checked, as plain text.
   package let date: String?
 
   package init(
-    name: String, file: SourceFile, sourceName: String, hasSpec: Bool, isProposal: Bool,
-    date: String?
+    name: String, file: SourceFile, sourceName: String, hasSpec: Bool, date: String?
   ) {
     (self.name, self.file, self.sourceName, self.hasSpec) = (name, file, sourceName, hasSpec)
-    (self.isProposal, self.date) = (isProposal, date)
+    self.date = date
   }
 }

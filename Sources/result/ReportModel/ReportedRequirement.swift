@@ -44,9 +44,8 @@ package struct ReportedRequirement: Sendable {
   package var otherReasons: [String] = []
   package let status: Status
   package var isAccepted = false
-  /// Whether the requirement was inferred from the spec's data or team instead of being stated.
-  package var isImplied = false
-  /// The basis of the result; `nil` if the result comes from a proposal's verdict or a blueprint.
+
+  /// The basis of the result; `nil` for a key that is no requirement, such as `home`, and for a blueprint's need.
   package var support: Support?
 
   package init(path: [String], text: String, reason: String, status: Status) {
@@ -60,7 +59,7 @@ package struct ReportedRequirement: Sendable {
 extension [ReportedRequirement] {
   /// The requirements, with the operations or items that state them.
   package var names: String {
-    if count > 1, let owner = self[0].owner, allSatisfy({ $0.owner == owner && !$0.isImplied }) {
+    if count > 1, let owner = self[0].owner, allSatisfy({ $0.owner == owner }) {
       return "\(Phrasing.joined(map(\.text))) for \(MarkdownText.code(owner))"
     }
     return groups(by: \.text).map { alike in
@@ -68,7 +67,7 @@ extension [ReportedRequirement] {
       let names = Phrasing.subjects(owners, limit: 8, style: MarkdownText.code)
       let scope =
         owners.isEmpty ? "" : owners.count < alike.count ? ", also for \(names)" : " for \(names)"
-      return alike[0].text + scope + (alike[0].isImplied ? " (implied)" : "")
+      return alike[0].text + scope
     }.joined(separator: "; ")
   }
 }

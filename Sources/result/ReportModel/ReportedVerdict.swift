@@ -3,7 +3,7 @@ import Markup
 import Parallel
 
 package struct ReportedVerdict: Sendable {
-  /// The overall verdict. The JSON report uses the raw values for `verdict.status`.
+  /// The overall verdict.
   package enum Status: String, Sendable {
     case notReady = "not-ready"
     case incomplete
@@ -11,19 +11,18 @@ package struct ReportedVerdict: Sendable {
     case atRisk = "at-risk"
     case nothingSerious = "no-serious-problem-reported"
     case nothingFound = "no-problem-found"
-    /// The remaining cases apply only to proposals.
-    case complete, open
-    case fallsShort = "falls-short"
   }
 
   package let status: Status
-  package let headline: Once<Headline>
+  /// The value of `verdict.status` in the JSON report, which has other words for a proposal.
+  package var code: String
+  package var headline: Once<Headline>
 
   package init(status: Status, headline: Once<Headline>) {
-    (self.status, self.headline) = (status, headline)
+    (self.status, code, self.headline) = (status, status.rawValue, headline)
   }
 
-  package var isApproved: Bool { [.nothingSerious, .nothingFound, .complete].contains(status) }
+  package var isApproved: Bool { [.nothingSerious, .nothingFound].contains(status) }
 }
 
 /// The first sentences of every output.

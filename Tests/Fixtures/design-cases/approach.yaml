@@ -135,7 +135,7 @@ two services that change all or nothing use two-phase commit:
       bill: &bill {service: accounts, writes: [dues]}
       dispatch: {calls: [stockroom, accounts], invokes: {pack: 1, bill: 1}, requirements: {atomicity: all-or-nothing}}
   approach: [two-phase-commit@dispatch, sync-standbys@stockroom-db, sync-standbys@accounts-db, in doubt]
-  needs: {operations.dispatch.requirements.atomicity: yours-to-build}
+  needs: {operations.dispatch.requirements.atomicity: toImplement}
 
 two services that agree eventually use a saga:
   spec:
@@ -160,7 +160,7 @@ stated steps that must be atomic get a coordinator:
         requirements: {atomicity: all-or-nothing}
   uses: [prepared-steps@dispatch]
   approach: [two-phase-commit@dispatch]
-  needs: {operations.dispatch.requirements.atomicity: yours-to-build}
+  needs: {operations.dispatch.requirements.atomicity: toImplement}
 
 stated steps with compensations get durable progress:
   spec:

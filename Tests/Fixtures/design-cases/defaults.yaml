@@ -50,7 +50,7 @@ a constraint is a reason:
   spec: {constraints: {required: [dynamodb]}, data: *orders, operations: *put}
   departures: {orders: constraints.required}
 
-rows that a site owns get an outline, and their placement is a miss:
+rows that a site owns get an outline, and a store at the site:
   spec:
     topology: {regions: {eu: {zones: [a, b, c]}, ship: {kind: site, count: 3}}}
     data: {tabs: {class: money, written_in: [ship], home: per-item}, prices: {written_in: [eu]}}
@@ -58,10 +58,9 @@ rows that a site owns get an outline, and their placement is a miss:
       charge: {reads: [prices], writes: [tabs], from: [ship], rate: 5/s, requirements: {on_partition: continue}}
       reprice: {writes: [prices], from: [eu], rate: 1/min, requirements: {availability: 99%}}
   misses: [data_loss]
-  findings: [home-region-without-store]
   uses: [owned-rows@tabs]
   avoids: [offline-conflicts]
-  needs: {data.tabs.home: missed}
+  needs: {data.tabs.home: met}
 
 a few rows share a high rate:
   spec:
@@ -110,7 +109,7 @@ the bill covers the first year:
     data: {photos: {class: blob, item_size: 2MB, keep_for: 7y}}
     operations: {upload: {writes: {photos: {update: insert}}, rate: 20/s, per_day: 30000}}
   costs_under: 1000 # 22 TB, and not 150 TB
-  needs: {data.photos.keep_for: yours-to-build}
+  needs: {data.photos.keep_for: met}
 
 a short peak is billed as one:
   spec:

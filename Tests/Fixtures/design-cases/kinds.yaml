@@ -71,7 +71,7 @@ a ledger orders a linearizable read, and holds the hashes of objects:
       verify: {reads: [deeds], from: [w, x], rate: 5/s, requirements: {consistency: linearizable}}
   uses: [hashed-objects@scans]
   target: {stores: {ledger: {deployment: absent}}}
-  needs: {requirements.byzantine: met-if, operations.verify.requirements.consistency: met}
+  needs: {requirements.byzantine: metIf, operations.verify.requirements.consistency: met}
   broken: [{set: {stores.files.integrity: absent}}]
 
 a product of another cloud stays as it is declared:

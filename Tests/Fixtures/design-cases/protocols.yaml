@@ -11,7 +11,7 @@ a call and a write:
     operations: {buy: {calls: bank, steps: absent, idempotency_key: absent, call_timeout: 3s}} # 1.5 × p99
   # Twice the timeout and the store's failover of 2 min, rounded up, and half of the key's lifetime.
   figures: {intent-then-call: [3 min, 12 h, "`buy-attempts`"]}
-  needs: {operations.buy.repeated_by_users: yours-to-build}
+  needs: {operations.buy.repeated_by_users: toImplement}
 
 two calls to one service never share a key:
   spec:
@@ -51,7 +51,7 @@ exactly once is out of reach without keys or a lookup:
     data: *orders
     operations: {notify: {writes: [orders], calls: [sms], rate: 5/s, requirements: {exactly_once: true}}}
   misses: [exactly_once]
-  needs: {operations.notify.requirements.exactly_once: missed}
+  needs: {operations.notify.requirements.exactly_once: notMet}
 
 a call whose duplicates are tolerated:
   spec:
@@ -112,7 +112,7 @@ no transaction covers a call:
     data: *orders
     operations: {buy: {writes: [orders], calls: [bank], rate: 5/s, requirements: {atomicity: all-or-nothing}}}
   misses: [atomicity]
-  needs: {operations.buy.requirements.atomicity: missed}
+  needs: {operations.buy.requirements.atomicity: notMet}
 
 a webhook:
   spec:
@@ -155,7 +155,7 @@ an expiry:
     data: {holds: {states: {held: bought}, pruned: absent}}
     operations: {buy: {writes: {holds: {from: held, to: bought}}}, expire-holds: absent}
   figures: {expiry-sweep: [30 s]} # A tenth of the lifetime.
-  needs: {data.holds.expires_after: yours-to-build}
+  needs: {data.holds.expires_after: toImplement}
 
 a wait after a start:
   spec:
@@ -215,7 +215,7 @@ the user's steps stay, and their fault is a finding:
   avoids: [at-most-once-send]
   target: {operations: {sign: {steps: *steps}, sweep-orders: absent}}
   findings: [effect-and-record-not-bound, half-done-operation-forgotten]
-  needs: {data.orders.transient: missed}
+  needs: {data.orders.transient: notMet}
 
 a long job is not a loop over rows:
   spec:

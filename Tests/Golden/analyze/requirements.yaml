@@ -43,7 +43,7 @@ operations:
     requirements: {latency: {p99: 200ms}}
     service: app
     guard: compare-and-set
-  # Record the intent, then call: only outlined in the proposal, and not declared here.
+  # Record the intent, then call: only outlined, so it is not checked.
   pay:
     writes: [seats, orders]
     calls: [cards]
@@ -54,6 +54,7 @@ operations:
     call_timeout: 3s
     service: app
     circuit_breaker: true
+    outline: [intent-then-call]
   browse:
     reads: [seats]
     from: [eu]

@@ -187,7 +187,7 @@ extension Pair {
       operations: {edit: {writes: [note], requirements: {on_partition: continue}}}
       """,
       "on_partition: continue", "on_partition: refuse",
-      "~ cap-stance edit: ap -> cp (kept)"),
+      "- partition-behavior-not-met edit", "~ cap-stance edit: ap -> cp (kept)"),
     Pair(
       "replica count",
       """

@@ -41,7 +41,7 @@ import Testing
     let steps = analysis.findings.filter { $0.rule.severity >= .medium }.map {
       Recommendations.Step(finding: $0, fixes: Array(analysis.proposedFixes(for: $0).prefix(1)))
     }
-    return Recommendations(existing: analysis, steps: steps)
+    return Recommendations(analysis, steps: steps)
   }
 
   private static func generated(seed: Int) -> String {
@@ -108,7 +108,7 @@ import Testing
 
   @Test func `an option that a finding opposes is not recommended without a step`() throws {
     let analysis = try Sample.analysis(Self.spec(Self.asynchronous))
-    #expect(ComparisonPlanner(.init(existing: analysis), depth: .quick).run().comparisons.isEmpty)
+    #expect(ComparisonPlanner(.init(analysis), depth: .quick).run().comparisons.isEmpty)
   }
 
   @Test func `a run without harm does not overrule a finding`() {

@@ -78,7 +78,11 @@ struct DesignCase: Sendable, CustomTestStringConvertible {
         problems.append("\(part.key) departs: \(reason)")
       }
     }
-    problems += differences(fromApproachOf: target.vendorFree ?? target)
+    if entry["approach"] != nil,
+      let design = DesignInput(target.source).flatMap(ApproachSearch.design)
+    {
+      problems += differences(fromApproachOf: design.finished(isProposal: true))
+    }
     if let limit = entry["costs_under"]?.text.flatMap({ Double($0) }),
       target.score.cost.total >= limit
     {
@@ -92,11 +96,13 @@ struct DesignCase: Sendable, CustomTestStringConvertible {
     let shortfalls = Set(proposal.shortfalls.map(\.requirement))
     if shortfalls != Set(list("misses")) { problems.append("it misses \(shortfalls.sorted())") }
     for need in entry["needs"]?.entries ?? []
-    where proposal.needs[need.key]?.status.rawValue != need.value.text {
+    where proposal.needs[need.key].map({ "\($0.status)" }) != need.value.text {
       problems.append("\(need.key) is \(proposal.needs[need.key].map { "\($0)" } ?? "not a need")")
     }
     // A case that expects a miss also accepts the findings that report it, but no flaw.
-    let open = shortfalls.isEmpty ? target.verdict?.findings ?? target.openFindings : []
+    let open =
+      shortfalls.isEmpty
+      ? target.openFindings.filter { $0.rule.severity >= .high || target.isUsers($0.subject) } : []
     if Set(open.map(\.rule.id) + target.score.flaws.map(\.key)) != Set(list("findings")) {
       problems.append("\(open.map(\.shortName)) stay open")
     }
@@ -104,7 +110,7 @@ struct DesignCase: Sendable, CustomTestStringConvertible {
   }
 
   private func differences(fromApproachOf design: TargetDesign) -> [String] {
-    guard entry["approach"] != nil else { return [] }
+
     let approach = design.approach
     let made = approach.decisions.flatMap { decision in
       decision.subjects.map { "\(decision.option.id)@\($0)" }

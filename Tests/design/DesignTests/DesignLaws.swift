@@ -23,6 +23,14 @@ struct DesignLaws {
       try analyze(design.text).facts.graph.data.allSatisfy { !$0.stores.isEmpty }, "\(design.text)")
   }
 
+  @Test(arguments: seeds) func `every item is placed in exactly one new store`(seed: Int) throws {
+    let design = try Self.designs[seed].get()
+    let own = try #require(design.given["data"]).keys
+    #expect(
+      design.target.stores.flatMap(\.items).filter(own.contains).sorted() == own.sorted(),
+      "\(design.text)")
+  }
+
   @Test(arguments: seeds) func `cost alone never rules out the relational database`(seed: Int)
     throws
   {
@@ -44,9 +52,7 @@ struct DesignLaws {
     let design = try Self.designs[seed].get()
     #expect(design.given["requirements"] == design.spec["requirements"])
     for operation in try #require(design.given["operations"]).entries {
-      let after =
-        design.spec["operations", operation.key]
-        ?? design.spec[Declined.key]?["operations", operation.key]
+      let after = design.spec["operations", operation.key]
       #expect(
         after != nil && operation.value["requirements"] == after?["requirements"],
         "\(operation.key)")
@@ -119,9 +125,7 @@ struct DesignLaws {
 
   @Test(arguments: seeds) func `the reason for each rejection is true`(seed: Int) throws {
     let (given, design) = (RequirementsGenerator.spec(seed: seed), try Self.designs[seed].get())
-    // Nothing is rejected if there is one candidate, or if the design falls back to generic stores.
-    let hasRivals = design.target.searched.count != 1 && design.target.noProductReason == nil
-    #expect(!hasRivals || !design.target.alternatives.isEmpty, "\(given)")
+    #expect(design.target.searched.count == 1 || !design.target.alternatives.isEmpty, "\(given)")
     for other in design.target.alternatives {
       let refutation = other.refutation(given: design.target.score)
       #expect(refutation == nil, "\(other.summary): \(other.reason)\n\(given)")

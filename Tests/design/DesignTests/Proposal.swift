@@ -1,10 +1,11 @@
 import Analysis
-import Diagnostics
-import Knowledge
-import SystemModel
 import Design
+import Diagnostics
 import EmbeddedFiles
 import Foundation
+import Knowledge
+import SystemGraph
+import SystemModel
 import TestScale
 import Testing
 import YAMLDocument
@@ -13,6 +14,7 @@ import YAMLDocument
 struct Proposal: Sendable {
   static let fixtures = URL(fileURLWithPath: #filePath + "/../../../Fixtures").standardized
 
+  /// The design with products.
   let target: TargetDesign
   /// The target spec, with maps in place of short forms.
   let spec: YAMLValue
@@ -22,7 +24,7 @@ struct Proposal: Sendable {
   init(_ text: String) throws { try self.init(analyze(text)) }
 
   init(_ analysis: Analysis) throws {
-    target = try #require(Designer.target(of: analysis))
+    target = Designer.deployment(of: try #require(Designer.target(of: analysis)))
     func tree(_ analysis: Analysis) throws -> YAMLValue {
       let file = try #require(SpecTree(analysis.facts.file)).file(named: "tree.yaml")
       return YAMLValue(try #require(YAMLComposer.compose(file).0))
@@ -38,16 +40,21 @@ struct Proposal: Sendable {
   /// The requirements that the target does not meet.
   var shortfalls: [Shortfall] { target.score.shortfalls.filter { $0.size > 0 } }
 
-  /// The answer to each need, by the need's path.
-  var needs: [String: Answer] {
-    Dictionary(
-      (target.verdict?.rows ?? []).map { ($0.need.path.joined(separator: "."), $0.answer) }
-    ) { $1 }
-  }
+  var needs: [String: Conclusion] { target.needs }
 
   /// The new store that is the source of truth for an item.
   func store(of item: String) -> TargetDesign.NewStore? {
     target.stores.first { $0.items.contains(item) }
+  }
+}
+
+extension TargetDesign {
+  /// The result of each requirement and other need, by its path.
+  var needs: [String: Conclusion] {
+    let all =
+      analysis.requirements.stated.map { ($0.path, $0.conclusion) }
+      + analysis.keyResults.map { ($0.path, $0.conclusion) }
+    return Dictionary(all.map { ($0.joined(separator: "."), $1) }) { $1 }
   }
 }
 
@@ -71,8 +78,11 @@ let builtIn = SharedFixture { try knowledge(adding: []) }
 func analyze(_ text: String, in knowledge: KnowledgeBase? = nil) throws -> Analysis {
   let file = SourceFile(name: "system.yaml", text: text)
   let (spec, problems) = SystemDescription.read(file)
+  var options = AnalysisOptions()
+  options.budgetCheck = CostEstimate.budgetCheck
   return Analyzer(knowledge: try knowledge ?? builtIn.get())
-    .analyze(try #require(spec, "\(problems.map(\.message)) in\n\(text)"), in: file)
+    .analyze(
+      try #require(spec, "\(problems.map(\.message)) in\n\(text)"), in: file, options: options)
 }
 
 extension YAMLValue {

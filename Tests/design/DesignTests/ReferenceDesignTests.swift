@@ -137,7 +137,7 @@ struct ReferenceDesignTests {
     throws
   {
     let proposal = try Proposal(spec("constraints: {budget: 2500}\n" + workload))
-    #expect(proposal.needs["constraints.budget"]?.status == .notDesigned)
+    #expect(proposal.needs["constraints.budget"]?.status == .notShown)
     #expect(proposal.spec["unconfirmed"]?.keys == [guess])
     let statuses = try [
       proposal.text, proposal.text.replacing("unconfirmed:", with: "x-confirmed:"),

@@ -47,11 +47,13 @@ struct SteeringTests {
       constraints: {required: [postgresql]}
       requirements: {survive: region, data_loss: none, recovery_time: 1m}
       """
-    let results = try Proposal(spec(header, data: "orders: {class: booking}")).needs.values
-      .filter { $0.how.contains("would meet it") }
-    #expect(results.count == 2)
+    let proposal = try Proposal(spec(header, data: "orders: {class: booking}"))
+    let remedies = proposal.needs.filter { $0.value.status == .notMet }.keys.map {
+      proposal.target.remedy(for: $0.replacing("requirements.", with: ""))
+    }.filter { !$0.isEmpty }
+    #expect(remedies.count == 2)
     #expect(
-      results.allSatisfy { $0.how.hasSuffix("It does not use `postgresql`, which is required.") })
+      remedies.allSatisfy { $0.hasSuffix("It does not use `postgresql`, which is required.") })
   }
 
   @Test func `a budget buys a cheaper design`() throws {
@@ -78,7 +80,7 @@ struct SteeringTests {
     #expect(reason.contains("`forbidden`") && reason.contains("`orders`"))
   }
 
-  @Test func `an operation whose best design is absurd is left out, and the rest is designed`()
+  @Test func `an operation that no design can afford is kept, and the budget is not met`()
     throws
   {
     let text = spec(
@@ -90,10 +92,7 @@ struct SteeringTests {
         with:
           "operations: {flood: {writes: [clips], rate: 90k/s, requirements: {latency: {p99: 1s}}}, "
       ))
-    #expect(proposal.target.declined.map(\.operation) == ["flood"])
-    #expect(proposal.needs["operations.flood.requirements.latency"]?.status == .notDesigned)
-    #expect(proposal.store(of: "orders") != nil && proposal.target.score.cost.total < 1000)
-    #expect(proposal.spec["operations"]?.keys == ["put"])
-    #expect(proposal.text.contains(/x-not-designed:[\s\S]*flood/))
+    #expect(proposal.spec["operations"]?.keys == ["flood", "put"])
+    #expect(proposal.needs["constraints.budget"]?.status == .notMet)
   }
 }

@@ -1,5 +1,6 @@
 import Analysis
 import GeneratedSpecs
+import SystemGraph
 import SystemModel
 import TestScale
 import Testing
@@ -63,23 +64,22 @@ struct WorkflowLaws {
     }
   }
 
-  @Test(arguments: seeds) func `each stated need has exactly one row`(seed: Int) throws {
+  @Test(arguments: seeds) func `each stated requirement has exactly one result`(seed: Int) throws {
     let design = try Self.designs[seed].get()
     var stated = ["requirements", "constraints"].flatMap { section in
       (design.given[section]?.keys ?? []).map { "\(section).\($0)" }
     }
     for section in ["operations", "data", "services"] {
       for entry in design.given[section]?.entries ?? [] {
-        let own = ["repeated_by_users", "transient", "expires_after", "keep_for", "rate_limit"]
         let keys =
-          entry.value.keys.filter(own.contains)
+          entry.value.keys.filter { $0 == "keep_for" }
           + (entry.value["requirements"]?.keys ?? []).map { "requirements.\($0)" }
           + (entry.value["invariants"]?.words ?? []).map { "invariants.\($0)" }
         stated += keys.map { "\(section).\(entry.key).\($0)" }
       }
     }
-    let rows = try #require(design.target.verdict).rows.filter { !$0.isImplied }
-    #expect(rows.map { $0.need.path.joined(separator: ".") }.sorted() == stated.sorted())
+    let results = design.target.analysis.requirements.stated
+    #expect(results.map { $0.path.joined(separator: ".") }.sorted() == stated.sorted())
   }
 
   @Test(arguments: seeds) func `the target has the outlines and the price of its proposal`(
@@ -93,13 +93,8 @@ struct WorkflowLaws {
     }
     #expect(outlines[0] == outlines[1])
     #expect(again.target.score.cost.total == design.target.score.cost.total)
-    // A proposal shows a missed requirement only as a result. The target's report adds a finding.
     let (proposed, built) = (design.target.analysis, again.target.analysis)
-    let fingerprints = proposed.findings.map(\.fingerprint)
-    let findings = built.findings.filter {
-      $0.rule.reports.isEmpty || fingerprints.contains($0.fingerprint)
-    }
-    #expect(findings.map(\.fingerprint) == fingerprints)
+    #expect(built.findings.map(\.fingerprint) == proposed.findings.map(\.fingerprint))
     #expect(built.requirements.stated.map(\.status) == proposed.requirements.stated.map(\.status))
   }
 
@@ -110,33 +105,28 @@ struct WorkflowLaws {
         WorkflowGenerator.spec(seed: seed).replacing(fact.from, with: fact.to))
       #expect(
         !design.target.score.isBetter(than: informed.target.score), "\(fact) in\n\(design.text)")
-      for (path, answer) in design.needs where answer.status.rank <= Answer.Status.yoursToBuild.rank
-      {
-        #expect(
-          informed.needs[path]?.status.rank ?? .max <= answer.status.rank, "\(path) with \(fact)")
+      for (path, result) in design.needs where result.holds {
+        #expect(informed.needs[path]?.status ?? .notMet <= result.status, "\(path) with \(fact)")
       }
     }
   }
 
-  @Test(arguments: [
-    ("mailer: {", "limits: [{of: connections, at: 20000, now: 5000}]", "services.mailer.limits"),
-    ("files: {", "conflict: merge", "data.files.conflict"),
-  ])
-  func `a key that no part of the designer reads is not designed`(
-    entry: String, key: String, path: String
-  ) throws {
-    let design = try Proposal(
-      WorkflowGenerator.spec(seed: 0).replacing(entry, with: "\(entry)\(key), "))
-    #expect(design.needs[path]?.status == .notDesigned)
-    #expect(design.target.verdict?.status != .complete)
-  }
-
-  @Test func `a key that is new to the format is a need`() throws {
-    var tree = try #require(SpecTree(analyze(WorkflowGenerator.spec(seed: 0)).facts.file))
-    let before = StatedNeed.all(in: tree).count
-    for (section, name) in [("operations", "look"), ("data", "files"), ("services", "mailer")] {
-      tree[section][name]["novel"] = "1"
+  @Test(arguments: seeds) func `only an outline in the spec gives "to implement"`(seed: Int) throws
+  {
+    let design = try Self.designs[seed].get()
+    var tree = try #require(SpecTree(design.target.analysis.facts.file))
+    tree.declare([])
+    let bare = TargetDesign(
+      analysis: try analyze(String(decoding: tree.file(named: "").bytes, as: UTF8.self)))
+    let built = TargetDesign(
+      analysis: try analyze(design.text.replacing("stage: greenfield", with: "stage: production")))
+    for other in [bare, built] {
+      #expect(other.needs.filter { $0.value.status == .toImplement }.isEmpty)
     }
-    #expect(StatedNeed.all(in: tree).count == before + 3)
+    let outlines = design.target.analysis.outlines.all
+    #expect(outlines.isEmpty || !Verdict(design.target.analysis).isClear)
+    #expect(
+      built.analysis.outlines.warnings.count == outlines.count
+        && built.analysis.outlines.all.isEmpty)
   }
 }

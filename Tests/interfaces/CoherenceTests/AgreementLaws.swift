@@ -83,7 +83,7 @@ import Testing
       data: {names: {store: db, written_in: [e, w], home: per-item}}
       operations: {claim: {from: [e, w], writes: [names], requirements: {latency: {p99: \(limit)}}}}
       """)
-    #expect(result.stated.result().requirements.value.map(\.status) == [status])
+    #expect(result.stated.result().requirements.value.map(\.status) == [status, .met, .met])
   }
 
   @Test func `the patch has the standby that its step asks for`() throws {
@@ -125,7 +125,7 @@ import Testing
         data: {rows: {store: db}}
         operations: {put: {writes: rows}}
         """)
-    let losses = FailureRows(result.stated).rows.filter { [.node, .zone].contains($0.scope) }
+    let losses = FailureRows(result.analysis).rows.filter { [.node, .zone].contains($0.scope) }
     #expect(!losses.isEmpty && losses.allSatisfy { $0.loss != "none" })
   }
 

@@ -57,7 +57,7 @@ import Testing
     let checklist = ChecklistMarkdown(state, of: report.analysis, plan: ChecklistPlan(report))
       .document(inFull: false)
     #expect(report.isProposal || checklist.contains("**\(report.verdict.headline)**"))
-    #expect(report.isProposal || report.verdict.isClear || !text.contains(/\*\*Approve(\.| with)/))
+    #expect(report.verdict.isClear || !text.contains(/\*\*Approve(\.| with)/))
     let serious = report.analysis.findings.filter {
       $0.rule.severity >= .high && !$0.isPresumed && !$0.isAccepted
     }

@@ -89,12 +89,12 @@ import Testing
     case .failuresContradictNoResult:
       for row in report.result(.full).failures.value.rows {
         for stated in row.requirements.compactMap(requirement) {
-          // An RTO allows an outage, and an RPO above zero allows a loss. An operator may move a region.
+          // An RPO above zero allows a loss. An operator may move a region, or end an outage within an RTO.
           let isAllowed =
             switch stated.path.last {
             case "data_loss": stated.text != "`data_loss: none`" || !stated.status.holds
             case "survive": stated.status != .met || row.scope == .site
-            default: true
+            default: !stated.status.holds || row.effect.contains("until an operator")
             }
           cases.expect(isAllowed, "\(stated.path) is \(stated.status), but \(row)")
         }

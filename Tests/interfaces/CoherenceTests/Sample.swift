@@ -42,9 +42,9 @@ struct Sample: Sendable {
     (self.file, self.result) = (file, result)
     spec = JSONValue(yaml: try #require(YAMLComposer.compose(file).0))
     claims = Set(result.findings.map(Claim.init))
-    let described = Once { Report(result.analysis).describingTarget(replacesSpec: false) }
+    let described = Once { result.presented }
     self.described = described
-    json = Once { JSONReport(described.value.result(), withFixes: false).value }
+    json = Once { result.jsonReport(described.value, withFixes: false).value }
   }
 
   var text: String { String(decoding: file.bytes, as: UTF8.self) }

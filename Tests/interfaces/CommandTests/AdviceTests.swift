@@ -2,11 +2,10 @@ import Testing
 
 /// The steps, decisions and plan of a report all lead to its target design.
 @Suite struct AdviceTests {
-  @Test func `the review of a target design has only the hazard of its outline`() throws {
+  @Test func `the review of a target design asks only for the protocol of its outline`() throws {
     let target = try Tool.run("design", "templates/systems/requirements.yaml").output
     let review = try Tool.run("review", "-", input: target).output
-    #expect(
-      review.matches(of: /\n### \d/).count == 1 && review.contains("`pay` can repeat the call"))
+    #expect(!review.contains(/\n### \d/) && review.contains("Write the protocol of `pay`"))
     #expect(!review.contains("Implement D"), "\(review)")
   }
 

@@ -61,8 +61,9 @@ import Testing
   }
 
   @Test func `diff says why a spec has no design`() throws {
-    let spec = Self.requirements.replacing("class: telemetry", with: "class: blob, size: 900TB")
-    _ = try folder.file("stuck.yaml", spec + "constraints: {budget: 100}")
+    _ = try folder.file(
+      "stuck.yaml",
+      Self.requirements + String(repeating: "# padding\n", count: 11_000))
     let text = try run("diff small.yaml stuck.yaml").output
     #expect(text.contains("**The new spec has no design.**") && !text.contains("| criterion |"))
   }

@@ -18,6 +18,17 @@ import Testing
     #expect(outcome.code == 0 && outcome.errors == "")
   }
 
+  @Test func `a target that names no outlines is still designed without an error`() throws {
+    let folder = Tool.root.appending(path: "Tests/Fixtures/stored/69ce49d1")
+    let outcome = try Tool.run(["design", "target.yaml"], in: folder)
+    #expect(
+      outcome.code == 0 && outcome.output.contains("outline: [intent-then-call]"),
+      "\(outcome.errors)"
+    )
+    let diff = try Tool.run(["diff", "proposal.json", "requirements.yaml"], in: folder)
+    #expect(diff.code == 0, "\(diff.output)")
+  }
+
   @Test func `every finding of the baseline is recognized`() throws {
     let baseline = try section("baseline", of: "analyze", "--baseline", "baseline.json")
     #expect((baseline["known"] as? [String])?.count == 2)

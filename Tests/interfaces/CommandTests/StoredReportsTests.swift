@@ -55,6 +55,8 @@ import Testing
       covers: [recommended, harm, trace, reason, "findings.fix: object"]),
     StoredReport(
       spec: "9c934eae/requirements.yaml", report: "9c934eae/proposal.json", covers: [recommended]),
+    StoredReport(
+      spec: "69ce49d1/requirements.yaml", report: "69ce49d1/proposal.json", covers: [recommended]),
   ]
 
   @Test(arguments: reports)

@@ -94,8 +94,9 @@ import Testing
     let result = try Self.session.analyze(
       [SourceFile(name: "system.yaml", text: spec)], options: .init(today: "2026-01-01"))
     let plain = Report(result.analysis)
-    var (report, data) = (plain.describingTarget(), plain.describingTarget(replacesSpec: false))
-    data.evidence = EvidenceSource(data).evidence(.init(), withCounterexamples: true)
+    var report = plain.describingTarget()
+    var data = report
+    data.evidence = EvidenceSource(data).evidence(.init(), counterexamplesOf: result.analysis)
     report.evidence.comparisons = data.evidence.comparisons
     var documents = try reviews(of: report)
     for format in ReportFormat.allCases {

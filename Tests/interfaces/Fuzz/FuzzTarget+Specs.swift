@@ -70,13 +70,12 @@ extension FuzzTarget {
 
   /// Adds an operation that shares no service, store or data with the others.
   ///
-  /// The addition must not change the kind of system. A greenfield spec asks for a proposal if all
-  /// of its databases are unconfigured, and system-wide uptime targets apply to background work only
-  /// if there are no request operations.
+  /// System-wide uptime targets apply to background work only if there are no request operations, so
+  /// a system of workers gets another worker.
   private static func withUnrelatedOperation(_ tree: Tree, _ graph: Graph) -> Tree {
-    let settings = graph.isUnbuilt ? "" : ", settings: {synchronous_commit: local}"
+
     let schedule = graph.operations.contains(where: \.isRequest) ? "" : ", every: 1h"
-    return tree.setting(["stores", "stranger"], to: .plain("{product: postgresql\(settings)}"))
+    return tree.setting(["stores", "stranger"], to: .plain("{product: postgresql}"))
       .setting(["data", "stranger"], to: .plain("{store: stranger}"))
       .setting(
         ["operations", "stranger"], to: .plain("{reads: [stranger], writes: [stranger]\(schedule)}")

@@ -26,6 +26,7 @@ let fullDescription = """
       latency: {p50: 5ms}
       idempotency_keys: true
       stands_in_for: checkout
+      outline: [bounded-misses]
       concurrency: 8
       pools: {orders-db: 5, events: [2, 3]}
       processes: 4
@@ -98,7 +99,7 @@ let fullDescription = """
       deployment: {platform: cluster, storage: persistent, memory_limit: 2GiB, memory: 1GiB, bounds_memory: true, spread: required, disruption_budget: true, max_unavailable: 1, voters: 3, metadata_replicas: 3, replicates: true, stops_in_minority: true, overlaps: false, singleton: false, stable_identity: true, restarts: true, runs_every: 5m, has_deadline: true, base_backups: true, deletion_protection: true, final_snapshot: true, backup_retention: 7d, holds_dead_letters: false, source_retention: 4d, dead_letter_cycle: false, max_receives: 5, fixed_capacity: false}
     events: {product: kafka, backups: none}
   data:
-    order: {store: orders-db, class: order, type: register, invariants: [unique], conflict: reject, timestamps: hybrid, written_in: [us-east], home: per-item, resident: false, size: 10GB, items: 1000, expires_after: 10m, hottest_key: 10%, pruned: true, states: [open, paid], transient: [open], belongs_to: {data: ledger, state: kept}, reserves: ledger, item_size: 2KB, key: order-id, escrow: false, data_loss: any, keep_for: forever, tombstones: 30d, compression: 2.5, largest_tenant: 20%}
+    order: {store: orders-db, class: order, type: register, invariants: [unique], conflict: reject, timestamps: hybrid, written_in: [us-east], home: per-item, resident: false, size: 10GB, items: 1000, expires_after: 10m, hottest_key: 10%, pruned: true, states: [open, paid], transient: [open], belongs_to: {data: ledger, state: kept}, reserves: ledger, item_size: 2KB, key: order-id, escrow: false, data_loss: any, keep_for: forever, tombstones: 30d, compression: 2.5, largest_tenant: 20%, outline: [expiry-sweep]}
     ledger: {states: [kept], invariants: [upper-bound]}
     feed: {stores: [orders-db, events], derived_from: [order]}
   operations:
@@ -157,6 +158,7 @@ let fullDescription = """
       tolerates: [duplicate]
       once_per: order
       caused_by: []
+      outline: [saga]
       optional: [events]
     browse: {}
   coordination:

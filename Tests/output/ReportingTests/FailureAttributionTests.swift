@@ -58,7 +58,7 @@ struct FailureAttributionTests {
       data: {page: {stores: [db, lake]}}
       operations: {job: {\(work)}}
       """)
-    #expect(text.contains("zone `r/a` | `job`: down | \(loss) |"))
+    #expect(text.contains("zone `r/a` | `job`: down until an operator fails over | \(loss) |"))
   }
 
   @Test(arguments: [3, 1])

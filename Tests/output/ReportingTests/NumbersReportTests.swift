@@ -82,7 +82,7 @@ import Testing
         """))
     #expect(
       text.contains(
-        "`log`, if the failure is permanent and no backup exists elsewhere |\n|  |  | The latest writes to `db`"
+        "`log`, if the failure is permanent and no backup exists elsewhere |\n|  | `keep`: unknown | The latest writes to `db`"
       ))
 
   }

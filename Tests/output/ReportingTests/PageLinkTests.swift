@@ -39,7 +39,9 @@ import Testing
       of: #"(?s)<details class="finding.*</details>\n</section>"#, with: "",
       options: .regularExpression)
     let text = Self.unlinkedText(outside)
-    for group in report.openFindingGroups { #expect(!text.contains(group.rule.id)) }
+    for group in report.findingGroups where !group.isAccepted {
+      #expect(!text.contains(group.rule.id))
+    }
   }
 
   @Test func `only whole IDs that have a target become links`() {

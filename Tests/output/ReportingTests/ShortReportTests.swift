@@ -111,7 +111,9 @@ struct ShortReportTests {
     #expect(entries.count { $0.group.rule.category == "lock-without-fencing" } == 1)
     let listed = lead(report).allEntries.flatMap(\.groups).flatMap(\.findings).map(\.fingerprint)
     #expect(
-      listed.sorted() == report.openFindingGroups.flatMap(\.findings).map(\.fingerprint).sorted())
+      listed.sorted()
+        == report.findingGroups.filter { !$0.isAccepted }.flatMap(\.findings).map(\.fingerprint)
+        .sorted())
   }
 
   @Test(arguments: [("300/s", "check-then-act-unguarded"), ("3/d", "acknowledged-before-majority")])

@@ -36,7 +36,7 @@ import Testing
     let text = try Rendered.fullReview("iot-telemetry")
     #expect(
       text.contains(
-        "`ingest-reading`: down | The latest writes to `readings-log` |\n|  | All background work: no new messages"
+        "`ingest-reading`: down until an operator fails over | The latest writes to `readings-log` |\n|  | All background work: no new messages"
       ))
     #expect(text.contains(/Power loss everywhere.*`readings-log`/))
   }

@@ -14,7 +14,11 @@ extension SystemDescription {
     let regions = (topology?.value.regions.entries ?? []).filter { $0.value.kind == nil }.map(
       \.name)
     let placesNothing = stores.isEmpty && services.allSatisfy(\.value.runsIn.isEmpty)
-    guard !regions.isEmpty, topology?.value.regions.count == 1 || placesNothing else { return self }
+    var result = self
+    result.assumedClients.formUnion(operations.filter(hasUnconfirmedClients).map(\.name))
+    guard !regions.isEmpty, topology?.value.regions.count == 1 || placesNothing else {
+      return result
+    }
     let invoked = Set(operations.flatMap(\.value.invokes.names))
     let called = Set(operations.flatMap { $0.value.allCalls.map(\.value.text) })
     let open = operations.filter { entry in
@@ -29,10 +33,17 @@ extension SystemDescription {
     }
     // Setting `from` has a side effect: rules take it to mean that users wait for the operation.
     // With a single region the clients' location is already clear, so leave `from` unset.
-    var result =
-      regions.count > 1 ? placingClients(of: Set(open.map(\.name))) { _ in regions } : self
+    if regions.count > 1 {
+      result = result.placingClients(of: Set(open.map(\.name))) { _ in regions }
+    }
     result.assumedClients.formUnion(open.map(\.name))
     return result
+  }
+
+  /// Whether the operation's `from` still has the value that `unconfirmed` lists for it.
+  private func hasUnconfirmedClients(_ operation: Named<Operation>) -> Bool {
+    let regions = operation.value.from.values.map(\.description).joined(separator: ", ")
+    return unconfirmed["operations.\(operation.name).from"]?.value == "[\(regions)]"
   }
 
   /// Returns the spec's only region if the operation's clients are assumed to be there, or else
@@ -81,7 +92,7 @@ struct AssumedClients {
       let leader = operation?.stores.lazy.compactMap(\.nodes.leader?.region).first
       return [leader ?? operation?.clientRegions.first].compactMap(\.self)
     }
-    spec.assumedClients = []
+    (spec.assumedClients, spec.unconfirmed) = ([], .init())
     local = analyze(spec)
   }
 

@@ -15,6 +15,7 @@ struct FindingPipeline {
   private let stage: FindingStage
   private let filter: FindingFilter
   private let locks: LockFindings
+  let outlines: Outlines
   /// Every match of a rule, including the refuted and redundant ones.
   private var matches: FindingFilter.Found = []
   /// The matches that are neither refuted nor redundant.
@@ -23,6 +24,8 @@ struct FindingPipeline {
   private var described: [FindingKey] = []
   /// The findings from all sources, before any is suppressed.
   private var merged: FindingFilter.Found = []
+  /// The findings that an outline addresses, which are not reported.
+  private(set) var outlined: [Finding] = []
 
   init(
     _ description: SystemDescription, _ facts: FactBase, _ knowledge: KnowledgeBase,
@@ -37,6 +40,7 @@ struct FindingPipeline {
       facts: facts, knowledge: knowledge,
       acceptedRisks: AcceptedRisks(description, today: options.today))
     locks = LockFindings(graph: facts.graph, weights: knowledge.weights)
+    outlines = Outlines(facts, knowledge)
   }
 
   /// Evaluates every rule, and returns the unknown facts that left a rule undecided.
@@ -69,33 +73,44 @@ struct FindingPipeline {
     }
   }
 
-  /// Adds a finding for each counterexample and unmet requirement that no rule explains.
-  mutating func merge(
-    _ verification: VerificationReport, _ checked: [RequirementResult], isProposal: Bool
-  ) {
-    func merging(includingUnlikely: Bool) -> FindingFilter.Found {
-      let violations = verification.findings(
-        given: described, searchesFixes: options.depth == .full && options.remediesPerRule > 0,
-        includingUnlikely: includingUnlikely)
-      let all = stage.merging(violations, into: ruleFindings)
-      let rated = locks.rated(filter.withoutRedundant(all, rules: knowledge.findings).found)
-      return stage.reporting(checked, in: rated, knowledge, isProposal: isProposal)
-    }
-    merged = merging(includingUnlikely: false)
+  /// Adds a finding for each counterexample and unmet requirement that no rule explains, and returns
+  /// the results with the outlines applied.
+  mutating func merge(_ verification: VerificationReport, _ checked: [RequirementResult])
+    -> [RequirementResult]
+  {
+    let results = merge(verification, checked, includingUnlikely: false)
     // Unlikely counterexamples are normally hidden, but they still block approval. Report them if
     // there is no serious finding, so that the plan has a step for them.
-    if !verification.unlikelyViolations.isEmpty,
+    guard !verification.unlikelyViolations.isEmpty,
       !filter.applied(to: merged).reported.contains(where: \.finding.isSeriousProblem)
-    {
-      merged = merging(includingUnlikely: true)
+    else { return results }
+    return merge(verification, checked, includingUnlikely: true)
+  }
+
+  private mutating func merge(
+    _ verification: VerificationReport, _ checked: [RequirementResult], includingUnlikely: Bool
+  ) -> [RequirementResult] {
+    let violations = verification.findings(
+      given: described, searchesFixes: options.depth == .full && options.remediesPerRule > 0,
+      includingUnlikely: includingUnlikely)
+    let all = stage.merging(violations, into: ruleFindings)
+    var rated = locks.rated(filter.withoutRedundant(all, rules: knowledge.findings).found)
+    var results = checked
+    if !outlines.all.isEmpty {
+      outlined = rated.map(\.finding).filter(outlines.cover)
+      rated.removeAll { [outlines] in outlines.cover($0.finding) }
+      results = outlines.applied(
+        to: checked, given: ThreatIndex(rated.map(\.finding), in: facts.graph, knowledge))
     }
+    merged = stage.reporting(results, in: rated, knowledge)
+    return results
   }
 
   /// Adds the findings about requirements that were inferred instead of stated.
   mutating func addInferred(for operations: [OperationAnalysis]) {
     let known = Set((matches + merged).map(\.finding.fingerprint))
     let inferred = stage.inferred(for: operations, besides: known).filter {
-      !isInBlueprint($0.finding)
+      !isInBlueprint($0.finding) && !outlines.cover($0.finding)
     }
     merged += filter.redundancy.removed(fromInferred: inferred, given: merged)
   }

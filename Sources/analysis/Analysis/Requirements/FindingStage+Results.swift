@@ -8,12 +8,8 @@ import TextFormatting
 extension FindingStage {
   /// Adds a finding for each stated requirement that is not met. The severity is at least high, or
   /// at least medium if the result depends on an estimate.
-  ///
-  /// - Parameter isProposal: Whether the spec is a proposed design. A proposal already lists its
-  ///   unmet requirements, so a finding is added only if an external service is the cause.
   func reporting(
-    _ results: [RequirementResult], in found: FindingFilter.Found, _ knowledge: KnowledgeBase,
-    isProposal: Bool
+    _ results: [RequirementResult], in found: FindingFilter.Found, _ knowledge: KnowledgeBase
   ) -> FindingFilter.Found {
     let missed = results.filter { $0.isStated && $0.checked.status == .notMet }
     guard !missed.isEmpty else { return found }
@@ -28,7 +24,7 @@ extension FindingStage {
     var rated: [ObjectIdentifier: Finding] = [:]
     var added: FindingFilter.Found = []
     var fingerprints: Set<String> = []
-    for result in missed where !isProposal || result.checked.basis != .estimate {
+    for result in missed {
       let severity: Severity = result.checked.basis == .estimate ? .medium : .high
       let statement = statements[result.origin]
       if let finding = index.explanation(of: result) {
@@ -41,10 +37,10 @@ extension FindingStage {
         rated[ObjectIdentifier(finding)] = own.with(
           rule: own.rule.variant(severity: max(own.rule.severity, severity)),
           broken: own.broken ?? result.kind)
-      } else if !isProposal, let (rank, store) = unfencedStore(behind: result, knowledge) {
+      } else if let (rank, store) = unfencedStore(behind: result, knowledge) {
         let cause = finding(rules[rank], store).with(rule: rules[rank], broken: result.kind)
         if fingerprints.insert(cause.fingerprint).inserted { added.append((rank, cause)) }
-      } else if let statement, !isProposal || isExternal(result),
+      } else if let statement,
         let rank = reporters.first(where: {
           rules[$0].reports.contains(result.kind) && rules[$0].subject == result.subject.kind
         })
@@ -58,10 +54,6 @@ extension FindingStage {
       $0.finding.rule.reports.isEmpty || !fingerprints.contains($0.finding.fingerprint)
     }
     return kept.map { ($0.rule, rated[ObjectIdentifier($0.finding)] ?? $0.finding) } + added
-  }
-
-  private func isExternal(_ result: RequirementResult) -> Bool {
-    result.checked.causes.contains { facts.graph.service($0)?.isExternal == true }
   }
 
   /// If `result` fails because of an unfenced failover, returns the affected store and the index of

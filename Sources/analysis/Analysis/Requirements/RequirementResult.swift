@@ -105,7 +105,7 @@ package struct RequirementResult: Sendable {
   package var projection: Projection {
     switch conclusion.status {
     case .met: .met
-    case .metIf: .noFinding
+    case .metIf, .toImplement: .noFinding
     case .notShown:
       finding != nil || hasGap ? .atRisk : checked.caveat == .unchecked ? .noFinding : .unknown
     case .notMet: isStated || hasGap && (finding != nil || kind == .consistency) ? .notMet : .atRisk

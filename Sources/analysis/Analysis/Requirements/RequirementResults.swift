@@ -11,7 +11,6 @@ package struct RequirementResults: Sendable {
   /// The paths of the system's requirements that apply to nothing, because operations state their own.
   package let overridden: Set<[String]>
   private var bySubject: [String: [Int]] = [:]
-  private let index: ThreatIndex
 
   /// Combines the checked results with the findings. `index` must hold all findings, before any is
   /// ignored or has its severity changed.
@@ -20,7 +19,7 @@ package struct RequirementResults: Sendable {
     suppressed: [Finding] = [],
     risks: AcceptedRisks? = nil
   ) {
-    self.index = index
+
     all = index.applied(to: checked)
     let requirements = StatedRequirement.all(in: index.graph)
     let origins = Set(all.lazy.filter(\.isStated).map(\.origin))
@@ -66,13 +65,5 @@ package struct RequirementResults: Sendable {
 
   package subscript(path path: String) -> [RequirementResult] {
     bySubject[path, default: []].map { all[$0] }
-  }
-
-  /// Recomputes the results using only `findings`. Use this when the other findings no longer
-  /// apply, because a generic protocol description (`Outline`) replaces the steps that they refer
-  /// to.
-  package func counting(_ findings: [Finding]) -> RequirementResults {
-    let checked = all.map { RequirementResult($0.kind, of: $0.subject, $0.origin, $0.checked) }
-    return RequirementResults(checked, ThreatIndex(findings, in: index.graph, index.knowledge))
   }
 }

@@ -147,7 +147,7 @@ extension Requirements {
   }
 }
 
-private func notation(of duration: Duration, zero: String = "0s") -> String? {
+func notation(of duration: Duration, zero: String = "0s") -> String? {
   guard duration < .endless else { return nil }
   let text = NumberText.time(duration).filter { $0 != " " }
   return duration == .zero ? zero : text.hasSuffix("min") ? String(text.dropLast(2)) : text

@@ -74,14 +74,7 @@ struct ThreatIndex: Sendable {
         (finding.isPresumed ? 0 : 1, finding.rule.severity)
       }
       guard let finding = found.max(by: { rank($0) < rank($1) }) else { continue }
-      let (name, topic) = (
-        code(finding.subject.name), English.lowercasingFirst(finding.quotedTopic)
-      )
-      let conclusion: Conclusion =
-        finding.isPresumed || finding.rule.severity < .high
-        ? .notShown("\(name) has a finding that may break it: \(topic)").with(ratio: .infinity)
-        : .notMet("\(name) has a finding that breaks it: \(topic)", fix: nil)
-      results[index].attribute(to: finding, concluding: conclusion)
+      results[index].attribute(to: finding, concluding: finding.refutation)
     }
     return results
   }
@@ -120,6 +113,16 @@ struct ThreatIndex: Sendable {
     return parts.filter { part in
       threats[part.name] != nil && running.contains { $0.relies(on: part, for: result.kind) }
     }.flatMap(findings(about:))
+  }
+}
+
+extension Finding {
+  /// The result of a requirement that this finding threatens.
+  var refutation: Conclusion {
+    let (name, topic) = (code(subject.name), English.lowercasingFirst(quotedTopic))
+    return isPresumed || rule.severity < .high
+      ? .notShown("\(name) has a finding that may break it: \(topic)").with(ratio: .infinity)
+      : .notMet("\(name) has a finding that breaks it: \(topic)", fix: nil)
   }
 }
 

@@ -25,6 +25,8 @@ package struct Verdict: Sendable {
   package struct Claim: Sendable {
     package let name: String
     package let subject: String
+    /// Whether it is known to fail, with or without a finding.
+    package var isRefuted = false
 
     package init(name: String, subject: String) { (self.name, self.subject) = (name, subject) }
   }
@@ -39,6 +41,9 @@ package struct Verdict: Sendable {
   package private(set) var undecided: [Claim] = []
   /// The stated requirements that fall short, which the team accepts or ignores.
   package private(set) var accepted: [Claim] = []
+  /// The subjects with a protocol that is still to be implemented, and so is not checked.
+  package let outlined: [String]
+  private var isAnyUnmet: Bool
   package let undecidedChecks: Int
   /// Whether the spec has open questions, or no operation that does anything.
   package let isUnfinished: Bool
@@ -47,12 +52,14 @@ package struct Verdict: Sendable {
   /// The calls whose handler must meet the caller's requirements, but is not identified.
   package let ambiguousCalls: [(caller: String, service: String)]
 
-  /// Computes the verdict. `notMet` lists the requirements that the spec's blueprints fail to meet,
-  /// which the caller must report. `notShown` lists those that the blueprints leave undecided.
-  package init(_ analysis: Analysis, notMet: [Claim] = [], notShown: [Claim] = []) {
-    undecided = notShown
+  /// Computes the verdict. `relaxed` lists the requirements that were given up to obtain the spec.
+  package init(_ analysis: Analysis, relaxing relaxed: [Claim] = []) {
     // A scan is never unfinished, because deployment files cannot describe operations.
     isUnfinished = analysis.options.scanFilter == nil && analysis.description.isUnfinished
+    outlined =
+      unique(analysis.outlines.all.map(\.subject.name))
+      + analysis.blueprints.filter { $0.fit == .outline }.map(\.name)
+    isAnyUnmet = !relaxed.isEmpty
     let checks = analysis.verification.checks
     undecidedChecks = checks.count { $0.result == .undecided }
     unknownGuarantees = zip(analysis.operations, analysis.graph.operations).filter {
@@ -66,6 +73,7 @@ package struct Verdict: Sendable {
       caller.plan.ambiguousCallees.map { (caller.name, $0.name) }
     }
     for requirement in analysis.requirements.stated { add(requirement) }
+    for result in analysis.keyResults { add(result) }
     addChecks(of: analysis)
 
     let open = analysis.findings.filter { !$0.isAccepted && $0.rule.severity >= .medium }
@@ -75,8 +83,8 @@ package struct Verdict: Sendable {
     if !serious.isEmpty { unverified = [] }
     let isDecided =
       undecidedChecks == 0 && unknownGuarantees.isEmpty && undecided.isEmpty
-      && ambiguousCalls.isEmpty
-    let fails = !failing.isEmpty || !notMet.isEmpty
+      && ambiguousCalls.isEmpty && outlined.isEmpty
+    let fails = !failing.isEmpty || !relaxed.isEmpty
     if isUnfinished {
       status = .incomplete
     } else if serious.contains(where: { !$0.isPresumed }) {
@@ -94,10 +102,14 @@ package struct Verdict: Sendable {
     }
   }
 
+  /// Whether the spec shows a serious problem, or a requirement that is not met.
+  package var fallsShort: Bool { status == .notReady || isAnyUnmet }
+
   /// Whether a report may approve the design, or say that nothing needs to change.
   package var isClear: Bool { status == .nothingSerious || status == .nothingFound }
 
   private mutating func add(_ requirement: StatedRequirement) {
+    if requirement.status == .notMet, !requirement.isAccepted { isAnyUnmet = true }
     if requirement.results.isEmpty {
       let claim = Claim(name: requirement.name, subject: requirement.owner ?? "")
       if requirement.isAccepted { accepted.append(claim) } else { undecided.append(claim) }
@@ -119,8 +131,23 @@ package struct Verdict: Sendable {
     }
   }
 
+  private mutating func add(_ result: KeyResult) {
+    guard !result.conclusion.holds else { return }
+    var claim = Claim(name: result.key, subject: result.owner ?? "")
+    if result.isAccepted {
+      accepted.append(claim)
+    } else if result.conclusion.status == .notMet {
+      (isAnyUnmet, claim.isRefuted) = (true, true)
+      failing.append(claim)
+    } else {
+      undecided.append(claim)
+    }
+  }
+
   private mutating func addChecks(of analysis: Analysis) {
-    let dismissed = (analysis.findings.filter(\.isAccepted) + analysis.suppressed).violatedChecks
+    let dismissed =
+      (analysis.findings.filter(\.isAccepted) + analysis.suppressed
+      + analysis.storage.results.outlined).violatedChecks
     for check in analysis.verification.checks where !dismissed.contains(check.id) {
       let violations = check.violations.filter(\.matters)
       guard !violations.isEmpty else { continue }

@@ -37,7 +37,7 @@ extension ComparisonPlanner {
     let result = isData ? nil : met([.ordering], by: name)
     return clocks(
       name, isData: isData, today.kind == .wall ? .hybrid : today.kind, nodes: today.nodes,
-      inUse: recommendations.isProposal ? nil : today.kind,
+      inUse: recommendations.marksCurrent ? today.kind : nil,
       today.kind == .wall ? .sufficient(for: result) : .kept(for: result))
   }
 

@@ -45,7 +45,7 @@ extension ComparisonPlanner {
     return options.enumerated().map { index, option in
       var row = Comparison.Row(
         title: option.title, algorithm: option.kind.rawValue, isChosen: index == preference.chosen,
-        isInUse: option.isSpecified && !recommendations.isProposal,
+        isInUse: option.isSpecified && recommendations.marksCurrent,
         figures: columns.map { $0.figures[index] }, work: option.work,
         timeline: Once { timelines.value.dropFirst(index).first })
       row.details = details(of: option, under: faults, beside: row)

@@ -40,8 +40,8 @@ extension ComparisonPlanner {
 
   func keptMerge(_ item: DataInputs) -> PlannedComparison? {
     guard let kind = Self.mergeKind(of: item), keeps(.conflicts, of: item.name) else { return nil }
-    // In a proposed design, each field of a map has its own timestamp, so simulate an LWW-Map.
-    let isPerField = recommendations.isProposal && item.type == .map
+    // In a new system, each field of a map has its own timestamp, so simulate an LWW-Map.
+    let isPerField = recommendations.isGreenfield && item.type == .map
     guard kind != .register || isPerField else {
       return merges(of: item, .map, .sufficient(for: nil))
     }
@@ -82,7 +82,7 @@ extension ComparisonPlanner {
           amount: "\(result.lost) of \(trial.updates)")
         return Comparison.Row(
           title: kind.title, algorithm: kind.rawValue, isChosen: index == preference.chosen,
-          isInUse: kind == Self.mergeKind(of: item) && !recommendations.isProposal,
+          isInUse: kind == Self.mergeKind(of: item) && recommendations.marksCurrent,
           figures: [connected, apart, .init(metadataBytes: result.metadataBytes)],
           work: .init(
             benchmark: kind.rawValue, operations: ["merge", "merge state", "merge delta"],
@@ -133,5 +133,4 @@ extension MergeKind {
     case .sequence: "Sequence CRDT"
     }
   }
-
 }

@@ -134,7 +134,7 @@ extension ComparisonPlanner {
   /// Commit policies are compared instead if the commit crosses regions, or if the store already
   /// exists and only its configuration can change.
   func keptScheme(_ store: StoreInputs) -> PlannedComparison? {
-    let isOpen = recommendations.isProposal || graph.store(store.name)?.product == nil
+    let isOpen = recommendations.isGreenfield || graph.store(store.name)?.product == nil
     let crosses = graph.store(store.name)?.commitsAcrossRegions == true
     return isOpen && !crosses
       ? succession(in: store.name) ?? keptReplication(store)

@@ -14,7 +14,7 @@ extension ComparisonPlanner {
       ![.localTransaction, .databaseTransaction, .tryConfirmCancel].contains(
         operation.coordination),
       graph.description.blueprints.owner(of: name, in: "operations") == nil,
-      kind != nil || !recommendations.outlined.contains(name)
+      kind != nil || !recommendations.isOutlined(name)
     else { return nil }
     let declared: [StepCoordination?: ProtocolKind] = [
       .twoPhaseCommit: .twoPhaseCommit, .sagaChoreography: .choreography,
@@ -141,7 +141,7 @@ extension ComparisonPlanner {
   func pattern(_ option: String, of operation: OperationInputs) -> PlannedComparison? {
     let name = operation.name
     let preference = Preference.kept(for: met([.atomicity], by: name))
-    let isOutlined = recommendations.outlined.contains(name)
+    let isOutlined = recommendations.isOutlined(name)
     guard option == "two-phase-commit" else {
       guard isOutlined else { return keptTransaction(operation) }
       let titles =

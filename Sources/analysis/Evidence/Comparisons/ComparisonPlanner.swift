@@ -39,19 +39,20 @@ package struct Recommendations: Sendable {
   let steps: [Step]
   /// The decisions of the approach, with the most important first.
   let decisions: [Decision]
-  let isProposal: Bool
-  /// The operations whose protocol the design describes only in prose (an `Outline`). Their steps
-  /// in the spec do not show which protocol they use.
-  let outlined: Set<String>
-
-  package init(existing analysis: Analysis, steps: [Step] = [], decisions: [Decision] = []) {
-    (self.analysis, self.steps, isProposal, outlined) = (analysis, steps, false, [])
-    self.decisions = decisions
+  package init(_ analysis: Analysis, steps: [Step] = [], decisions: [Decision] = []) {
+    (self.analysis, self.steps, self.decisions) = (analysis, steps, decisions)
   }
 
-  package init(proposed analysis: Analysis, decisions: [Decision], outlined: Set<String>) {
-    (self.analysis, steps, isProposal, self.outlined) = (analysis, [], true, outlined)
-    self.decisions = decisions
+  /// Whether no store has been set up yet, so that any replication scheme is still possible.
+  var isGreenfield: Bool { analysis.description.system.value.stage?.value == .greenfield }
+
+  /// Whether to mark the option that the spec describes. A new system has none in use, unless a step
+  /// replaces it.
+  var marksCurrent: Bool { !analysis.description.isNew || !steps.isEmpty }
+
+  /// Whether an operation's protocol is only outlined, so that its steps do not show it.
+  func isOutlined(_ operation: String) -> Bool {
+    !analysis.outlines["operations.\(operation)"].isEmpty
   }
 }
 
@@ -139,7 +140,8 @@ package struct ComparisonPlanner: Sendable {
 
   private func run(_ planned: PlannedComparison) -> Comparison {
     var comparison = planned.run()
-    if recommendations.isProposal, let store = graph.store(planned.subject), store.product == nil {
+    if recommendations.isGreenfield, let store = graph.store(planned.subject), store.product == nil
+    {
       comparison.setup += " The store is generic; a product's replicas and timers can differ."
     }
     return comparison
@@ -160,7 +162,7 @@ package struct ComparisonPlanner: Sendable {
     ) {
       for subject in subjects.prefix(Self.subjectLimit) { all.append((topic, { plan(subject) })) }
     }
-    if !recommendations.isProposal { add(.replication, analysis.choices.joined(), thirdRegion) }
+    if recommendations.marksCurrent { add(.replication, analysis.choices.joined(), thirdRegion) }
     var seen: Set<[String]> = []
     for step in recommendations.steps.prefix(3 * Self.subjectLimit) {
       if step.fixes.isEmpty { add(.replication, [step.finding], remoteStandby) }

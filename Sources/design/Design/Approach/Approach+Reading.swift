@@ -42,7 +42,7 @@ extension Approach {
     let own = analysis.operations.indices.prefix(Self.subjectLimit).filter {
       proposal?.isUsers(analysis.operations[$0].subject) != false
     }
-    let operations = own.map { OperationBehavior(analysis, at: $0, in: proposal) }
+    let operations = own.map { OperationBehavior(analysis, at: $0) }
     let planned = proposal.map { Self.schemes(of: $0) + Self.outlines(of: $0) } ?? []
     let weighed = analysis.decisions.filter { Self.aspects[$0.topic.id] != nil }.groups(
       by: \.topic.id
@@ -73,12 +73,13 @@ extension Approach {
         topic: topic, option: topic.options[index], subject: subject,
         arguments: decision.arguments(for: index))
     }
-    // Take the reasons for replication from the vendor-free design, so they depend on no product.
-    let reference = proposal?.vendorFree.map { Approach($0.analysis, proposal: $0) }
+
     let all = (planned + declared).groups { [$0.topic.id, $0.option.id] }.map { uses in
       var decision = Self.decision(uses, analysis, proposal)
-      let same = reference?.decisions.first { $0.option === decision.option }
-      if decision.aspect == .replication, let same { decision.reasons = same.reasons }
+      let same = proposal?.reference?.approach.decisions(on: .replication).first {
+        $0.option === decision.option
+      }
+      if let same { decision.reasons = same.reasons }
       return decision
     }
     let isMerged = all.contains(where: \.option.isMerging)
@@ -130,7 +131,8 @@ extension Approach {
       return []
     }
     return proposal.stores.sorted { $0.items.count > $1.items.count }.compactMap { store in
-      guard let option = proposal.schemes[store.name]?.option,
+      guard
+        let option = proposal.candidate?.sketch.placement(of: store.name)?.explainedScheme?.option,
         let subject = analysis.facts.all(.store).first(where: { $0.name == store.name }),
         let index = topic.options.firstIndex(where: { $0 === option })
       else { return nil }

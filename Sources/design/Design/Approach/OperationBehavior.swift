@@ -25,19 +25,20 @@ package struct OperationBehavior: Sendable {
     model.flatMap { ConsistencyModel($0) }?.availability == .unavailable
   }
 
-  package init(_ analysis: Analysis, at index: Int, in proposal: TargetDesign? = nil) {
+  package init(_ analysis: Analysis, at index: Int) {
     let node = analysis.facts.graph.operations[index]
-    let outline = proposal?.choices.providing(.consistency, for: node.name)
+    let outline = analysis.outlines.providing(.consistency, for: node)
     let promised = outline.flatMap { _ in node.plan.requirements.statement(of: .consistency)?.value
     }
     (name, writes, isToImplement) = (node.name, node.hasEffects, promised != nil)
     model = promised ?? Self.model(node, analysis.operations[index])
     // An atomic commit needs every participant's vote, so it is unavailable in a partition.
-    let isUnanimous = proposal?.choices.providing(.atomicity, for: node.name) != nil
     let partition =
-      isUnanimous
+      analysis.outlines.providing(.atomicity, for: node) != nil
       ? (.consistent, "aborts, or blocks if prepared")
-      : Self.partition(node, model, analysis.numbers.operations[index])
+      : Self.partition(
+        node, model, analysis.failureEffects.partition(of: node), analysis.numbers.operations[index]
+      )
     (stance, inPartition) = (partition?.stance, partition?.behavior)
   }
 
@@ -61,13 +62,13 @@ package struct OperationBehavior: Sendable {
   /// What the operation does when a network partition isolates it; `nil` if that is unknown, or if
   /// it uses no replicated store. The stance is `nil` if the operation is neither CP nor AP.
   private static func partition(
-    _ node: OperationNode, _ model: String?, _ numbers: OperationNumbers
+    _ node: OperationNode, _ model: String?, _ effect: PartitionEffect, _ numbers: OperationNumbers
   ) -> (stance: Stance?, behavior: String)? {
     if node.isOffline { return (.available, "works offline") }
     if node.isInProcess { return (.available, "uses only process memory") }
     let stores = node.stores.filter { !$0.isLocal }
     guard let model = model.flatMap({ ConsistencyModel($0) }),
-      stores.contains(where: { $0.nodes.nodes.count > 1 || $0.product?.managed == .only })
+      stores.contains(where: \.isReplicated)
         || numbers.cutOff.count > 1
     else { return nil }
     let isStrong = model.availability == .unavailable
@@ -76,27 +77,21 @@ package struct OperationBehavior: Sendable {
     let waiting =
       numbers.needsRestart
       ? "down until restarted" : hasLeader && !isAlone ? "waits for failover" : "rejects requests"
-    let worst = numbers.cutOff.count > 1 ? numbers.cutOff.map(\.outcome.state).max() : nil
-    switch worst {
-    case .unknown: return nil
-    case .refuses: return (isStrong ? .consistent : nil, "rejects requests")
-    case .pauses: return (isStrong ? .consistent : nil, waiting)
-    case .goesOn where node.writes.contains { $0.isEscrowed }:
+    let mustContinue = node.plan.requirements.onPartition?.value == .continue
+    switch effect.state {
+    case .refuses:
+      return (isStrong ? .consistent : nil, effect.isBetweenRegions ? "rejects requests" : waiting)
+    case .unknown where effect.isBetweenRegions: return nil
+    case .goesOn where effect.isBetweenRegions && node.writes.contains { $0.isEscrowed }:
       return (.available, "stays available within its share")
-    // A strongly consistent operation is CP even if it survives a partition between regions,
-    // because another partition can still separate its clients from the leader.
-    case _ where isStrong: return (.consistent, waiting)
+    // A strongly consistent operation can survive a partition between regions, but not one that
+    // separates its clients from the leader. Its requirement says which of the two matters.
+    case _ where isStrong:
+      return mustContinue ? (nil, "stays available within its region") : (.consistent, waiting)
+    case .pauses: return (nil, waiting)
+    case .unknown: return hasLeader && !mustContinue ? (nil, waiting) : nil
     case .goesOn: return (.available, "stays available")
     case .ageing: return (.available, "serves stale data")
-    case nil:
-      let acceptsWrites = node.writtenStores.allSatisfy { $0.provided[.minorityWrites] == "accept" }
-      guard node.writes.isEmpty ? node.readsFromNonLeader : acceptsWrites else {
-        let accesses =
-          node.readStores.map { node.access(to: $0).read.partitionBehavior }
-          + node.writtenStores.compactMap { node.access(to: $0).write.partitionBehavior }
-        return hasLeader || accesses.contains(.refuses) ? (nil, waiting) : nil
-      }
-      return (.available, node.writes.isEmpty ? "serves stale data" : "stays available")
     }
   }
 }

@@ -65,23 +65,9 @@ extension TargetDesign.NewStore {
       .prefix(Self.exampleLimit))
   }
 
-  /// Puts first among the candidates the product that the design search chose for the same data,
-  /// because that product suits the load.
-  mutating func prefer(_ products: [Self]) {
-    let same = products.first {
-      items.isEmpty ? $0.archetype == archetype : $0.items.contains(items[0])
-    }
-    // Do not offer an in-memory product for a general-purpose store, as their replication differs.
-    guard let best = same?.candidates.first, same?.kind != .memory || kind == .memory else {
-      return
-    }
-    candidates = unique([best] + candidates)
-    exclude(same?.unfit ?? [])
-  }
-
   /// Drops the examples with these titles, except the best one.
   mutating func exclude(_ titles: [String]) {
-    unfit = titles
+
     candidates = candidates.prefix(1) + candidates.dropFirst().filter { !titles.contains($0.title) }
   }
 }

@@ -10,7 +10,7 @@ package struct ScoredDesign: Sendable {
     /// The operation or store, or an empty string for the whole system.
     package let subject: String
     package let key: String
-    package let status: Answer.Status
+    package let status: Conclusion.Status
   }
 
   /// The analysis of the user's spec, or `nil` for a proposal from a saved report.
@@ -19,14 +19,11 @@ package struct ScoredDesign: Sendable {
   package let score: Score
   package let isProposal: Bool
   package let requirements: [Requirement]
-  /// One row for each requirement that applies to the design's blueprints, saying whether it is
-  /// met.
-  package let blueprintNeeds: [ProposalVerdict.Row]
 
   /// The design that a spec describes.
   package init(_ analysis: Analysis, isProposal: Bool = false) {
     var target = TargetDesign(analysis: analysis)
-    target.blueprints = (try? BlueprintDesign.all(in: analysis)) ?? []
+
     target.isProposal = isProposal
     self.init(target, of: isProposal ? nil : analysis)
   }
@@ -37,11 +34,13 @@ package struct ScoredDesign: Sendable {
     score = target.score
     self.source = source
     isProposal = target.isProposal
-    blueprintNeeds = target.blueprintNeeds
+
     requirements =
       Self.requirements(of: target.analysis, shortfalls: target.score.shortfalls)
-      + target.missedUseNeeds.map {
-        Requirement(subject: $0.need.path[1], key: $0.need.key, status: .missed)
+      + target.analysis.keyResults.filter {
+        $0.conclusion.status == .notMet && $0.path[0] == "uses"
+      }.map {
+        Requirement(subject: $0.path[1], key: $0.key, status: .notMet)
       }
   }
 
@@ -61,16 +60,16 @@ package struct ScoredDesign: Sendable {
         Requirement(
           subject: operation.name, key: kind.rawValue,
           status: result.isUnchallenged
-            ? .met : result.projection == .notMet ? .missed : .notDesigned)
+            ? .met : result.projection == .notMet ? .notMet : .notShown)
       }
     }
     let budget = analysis.requirements.stated.filter { $0.kind == .budget }.map {
-      Requirement(subject: "", key: "budget", status: $0.conclusion.holds ? .met : .init($0.status))
+      Requirement(subject: "", key: "budget", status: $0.conclusion.holds ? .met : $0.status)
     }
     let listed = Set((results + budget).map { [$0.subject, $0.key] })
     let others = shortfalls.filter { !listed.contains([$0.subject, $0.requirement]) }.map {
       Requirement(
-        subject: $0.subject, key: $0.requirement, status: $0.isNotMet ? .missed : .notDesigned)
+        subject: $0.subject, key: $0.requirement, status: $0.isNotMet ? .notMet : .notShown)
     }
     return results + budget + others
   }

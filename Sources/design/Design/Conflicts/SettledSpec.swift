@@ -2,6 +2,7 @@ import Analysis
 import Diagnostics
 import Expressions
 import Knowledge
+import Parallel
 import SystemGraph
 import SystemModel
 import YAMLDocument
@@ -12,14 +13,13 @@ package struct SettledSpec: Sendable {
   package struct ResolvedConflict: Sendable {
     /// The findings that state the conflict.
     package let findings: [Finding]
-    /// The option's edits of the spec; empty if the option changes an operation's steps, which an
-    /// outline describes instead.
+    /// The option's edits of the spec.
     package let edits: [SpecEdit]
   }
 
-  let original: Analysis
+  private let original: Analysis
   private(set) var analysis: Analysis
-  package private(set) var resolutions: [ResolvedConflict] = []
+  private(set) var resolutions: [ResolvedConflict] = []
 
   /// The maximum number of conflicts to try. Resolving one can uncover or remove another, so the
   /// spec is analyzed again after each.
@@ -51,38 +51,57 @@ package struct SettledSpec: Sendable {
     return finding.subject.record.list("client_regions").count > 1 ? 1 : 3
   }
 
-  /// The operations that respond with `pending`, and make their calls afterward.
-  var pending: Set<String> {
-    Set(resolutions.filter(\.edits.isEmpty).flatMap(\.findings).map(\.subject.name))
+  /// Whether the design for the unchanged spec meets the requirements, with a witness region or escrow.
+  ///
+  /// - Parameter stated: That design. It is slow to compute, so it is read only if it could use either.
+  func isAvoided(by stated: Once<TargetDesign>) -> Bool {
+    let onlyAddsPlaces = keepsRequirements && !analysis.usesEscrow
+    guard
+      onlyAddsPlaces
+        || original.facts.graph.data.contains(where: { $0.isBounded || $0.isEscrowed }),
+      stated.value.obstacles.isEmpty, case let design = stated.value.analysis,
+      !Verdict(design).fallsShort
+    else { return false }
+    return onlyAddsPlaces
+      || design.choices.isEmpty && design.usesEscrow
+        && design.requirements.stated.allSatisfy {
+          $0.conclusion.holds || ![.survive, .onPartition, .latency].contains($0.kind)
+        }
   }
 
   /// Whether the chosen options only extend the topology, and relax no requirement.
-  var keepsRequirements: Bool {
+  private var keepsRequirements: Bool {
     resolutions.allSatisfy {
-      !$0.edits.isEmpty && $0.findings[0].choice?.recommendedOption.gives.isEmpty == true
+      !$0.findings[0].isAboutWaiting
+        && $0.findings[0].choice?.recommendedOption.gives.isEmpty == true
     }
   }
 
   private mutating func take(_ findings: [Finding]) {
     let first = findings[0]
-    if first.isAboutWaiting, pending.contains(first.subject.name) { return }
-    let edits = locatingRegions(in: hoisted(findings.flatMap(edits(of:))))
-    guard !edits.isEmpty else {
-      let isOutlined = findings.allSatisfy {
-        analysis.facts.graph.operation($0.subject.name).map {
-          $0.lacksProtocol && !$0.effects.isEmpty
-        } == true
-      }
-      if first.isAboutWaiting, isOutlined, first.choice?.recommendedOption.gives.isEmpty == true {
-        resolutions.append(ResolvedConflict(findings: findings, edits: []))
-      }
-      return
-    }
-    guard let next = analysis.evaluating(SpecEditor(analysis.facts.file).applying(edits)),
+    var edits = locatingRegions(in: hoisted(findings.flatMap(edits(of:))))
+    if edits.isEmpty { edits = pendingEdits(for: findings) }
+    // An outline counts only in a new system.
+    let stage = analysis.description.isNew ? [] : [SpecEdit(["system", "stage"], to: "greenfield")]
+    guard !edits.isEmpty,
+      let next = analysis.evaluating(SpecEditor(analysis.facts.file).applying(edits + stage)),
       !next.findings.contains(where: { $0.fingerprint == first.fingerprint && $0.choice != nil })
     else { return }
     analysis = next
     resolutions.append(ResolvedConflict(findings: findings, edits: edits))
+  }
+
+  /// The edits that make the operations respond before they call, if that is the recommended option
+  /// and the spec does not give their steps.
+  private func pendingEdits(for findings: [Finding]) -> [SpecEdit] {
+    let operations = unique(findings.compactMap { analysis.facts.graph.operation($0.subject.name) })
+    guard findings[0].isAboutWaiting, findings[0].choice?.recommendedOption.gives.isEmpty == true,
+      operations.allSatisfy({ $0.lacksProtocol && !$0.effects.isEmpty })
+    else { return [] }
+    return operations.map {
+      SpecEdit(
+        ["operations", $0.name, "outline"], to: .texts($0.value.outline.values + [Outline.pending]))
+    }
   }
 
   /// The edits of a finding's recommended option; empty if the user must supply a value.
@@ -94,7 +113,9 @@ package struct SettledSpec: Sendable {
     guard !resolution.edits.isEmpty || resolution.needs.flatMap(\.record).allSatisfy(\.hasValue)
     else {
       return finding.choice?.recommendedOption.gives == [.latency]
-        ? operation.map(relaxedLatency) ?? [] : []
+        ? operation.map {
+          relaxedLatency(of: $0, to: finding.choice?.recommendedOption.latencyTarget)
+        } ?? [] : []
     }
     // Remove `written_in` if writes now wait for one leader or majority, because the regions no
     // longer write independently.
@@ -106,15 +127,16 @@ package struct SettledSpec: Sendable {
       }.map { SpecEdit(["data", $0.name, "written_in"], to: nil) }
   }
 
-  /// Raises each latency target by three round trips: to the leader, for its commit, and for tail
-  /// latency.
-  private func relaxedLatency(of operation: OperationNode) -> [SpecEdit] {
+  /// Raises each latency target to the one that the option names. Otherwise it adds three round
+  /// trips: to the leader, for its commit, and for tail latency.
+  private func relaxedLatency(of operation: OperationNode, to named: Duration?) -> [SpecEdit] {
     guard case .duration(let trip)? = analysis.facts.all(.system).first?.record["largest_rtt"]
     else { return [] }
-    return (operation.plan.requirements.latency?.value.entries ?? []).map {
-      let tenths = (10 * ($0.duration.value + trip * 3).inSeconds).rounded(.up)
+    return (operation.plan.requirements.latency?.value.entries ?? []).map { entry in
+      let padded = (10 * (entry.duration.value + trip * 3).inSeconds).rounded(.up) / 10
       return SpecEdit(
-        ["operations", operation.name, "requirements", "latency", $0.key], to: .time(tenths / 10))
+        ["operations", operation.name, "requirements", "latency", entry.key],
+        to: .time(named.map { max($0, entry.duration.value).inSeconds } ?? padded))
     }
   }
 
@@ -166,29 +188,33 @@ package struct SettledSpec: Sendable {
   }
 
   /// The requirements of the original spec that the chosen options relax.
-  var relaxed: [StatedNeed] {
+  var relaxed: [RelaxedRequirement] {
     guard let tree = SpecTree(original.facts.file) else { return [] }
-    let stated = StatedNeed.all(in: tree)
-    var relaxed: [StatedNeed] = []
-    for resolved in resolutions {
-      for keys in resolved.edits.filter(\.isRequirement).map(\.keys) {
-        let path = Array(keys.prefix(keys[0] == "requirements" ? 2 : 4))
-        let inherited = Array(path.suffix(2))
-        guard !relaxed.contains(where: { $0.path == path }),
-          let need = stated.last(where: { [path, inherited].contains($0.path) })
-        else { continue }
-        relaxed.append(StatedNeed(path: path, value: need.value))
+    let paths = resolutions.flatMap(\.edits).filter(\.isRequirement).map {
+      Array($0.keys.prefix($0.keys[0] == "requirements" ? 2 : 4))
+    }
+    return unique(paths).compactMap { path in
+      let shared = tree.rest["requirements", path[path.count - 1]]
+      let own = path.count == 2 ? shared : tree["operations"][path[1]]["requirements", path[3]]
+      let reason = "it conflicts with another requirement, so this design relaxes it"
+      return (own ?? shared).map {
+        RelaxedRequirement(
+          result: KeyResult(path, $0, .notMet(reason, fix: nil)),
+          restoration: SpecEdit(path, to: own))
       }
     }
-    return relaxed
   }
+}
 
-  /// Whether the finding is obsolete, because it is about waiting for a call that the operation now
-  /// makes after it responds.
-  package func isSettled(_ finding: Finding, in analysis: Analysis) -> Bool {
-    pending.contains(finding.subject.name)
-      && (analysis.conflict(explaining: finding) ?? finding).isAboutWaiting
-  }
+/// A stated requirement that a design gives up.
+package struct RelaxedRequirement: Sendable {
+  /// The requirement as it was stated, which is not met.
+  package let result: KeyResult
+  let restoration: SpecEdit
+}
+
+extension Analysis {
+  fileprivate var usesEscrow: Bool { facts.graph.data.contains(where: \.isEscrowed) }
 }
 
 extension Finding {

@@ -142,9 +142,13 @@ enum OfflineWork {
     if let known = sketch.placements.first(where: { $0.placement.regions == regions }) {
       return (known.name, "\(known.name)-app")
     }
-    let isReplicated =
-      operation.plan.requirements.survive != nil
-      && regions.allSatisfy { input.topology.regions[$0]?.value.kind?.value == .site }
+    // A site without zones cannot lose one, so only `survive: node` gives it more than one machine.
+    let level = operation.plan.requirements.survive?.value
+    let isReplicated = regions.allSatisfy { name in
+      guard let level, let region = input.topology.regions[name]?.value, region.kind?.value == .site
+      else { return false }
+      return level == .node || level != .powerLoss && !region.zoneNames.isEmpty
+    }
     guard let archetype = input.catalog.archetype(.device),
       let layout = input.catalog.layout("independent"),
       var placement = input.placements(of: archetype, in: layout).first(where: {

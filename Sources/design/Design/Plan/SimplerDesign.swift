@@ -40,26 +40,24 @@ package struct SimplerDesign: Sendable {
     let cost = CostEstimate(analysis.facts, analysis.knowledge, tables: [])
     guard let reason = Self.mismatch(in: analysis, costing: cost),
       let file = Self.requirements(of: analysis)?.file(named: analysis.facts.file.name),
-      let unbuilt = analysis.evaluating(file), let design = Designer.target(of: unbuilt),
-      let verdict = design.verdict, design.noProductReason == nil, verdict.flaws.isEmpty,
-      verdict.undecidedChecks == 0,
-      design.declined.isEmpty
+      let unbuilt = analysis.evaluating(file),
+      let design = Designer.target(of: unbuilt).map(Designer.deployment), design.isProposal,
+      design.obstacles.isEmpty, design.noProductReason == nil, design.resolutions.isEmpty,
+      design.score.flaws.allSatisfy(\.isFinding), Verdict(design.analysis).undecidedChecks == 0
     else { return nil }
     // Tolerate findings on operations that are already flawed, which need a fix in either design.
     let flawed = Set(
       analysis.majorFindings.filter { $0.subject.kind == .operation }.map(\.subject.name))
-    let missed = verdict.rows.filter { $0.answer.status == .missed }
+    let unmet = design.analysis.requirements.stated.filter { !$0.conclusion.holds }
     guard
-      verdict.findings.allSatisfy({
+      design.openFindings.allSatisfy({
         $0.rule.severity < .high || $0.isPresumed || flawed.contains($0.subject.name)
       }),
-      missed.allSatisfy({ flawed.contains($0.need.subject ?? "") })
+      unmet.allSatisfy({ $0.status != .notMet || flawed.contains($0.owner ?? "") })
     else { return nil }
     let holding = Set(analysis.requirements.stated.filter(\.conclusion.holds).map(\.path))
     guard design.score.cost.total <= cost.total * Self.share, design.score.cost.parts < cost.parts,
-      !verdict.rows.contains(where: {
-        [.notDesigned, .missed].contains($0.answer.status) && holding.contains($0.need.path)
-      })
+      !unmet.contains(where: { holding.contains($0.path) })
     else { return nil }
     (self.design, self.reason, currentPrice, replaced) = (
       design, reason, cost.total, graph.stores.map(\.name)

@@ -7,9 +7,9 @@ extension TargetDesign {
   /// Builds a repair plan for a spec that has no report to supply one, such as a generated spec.
   func ownPlan() -> RepairPlan {
     let checker = FixChecker(analysis)
-    var search = PlanSearch(RepairPlan([.init(unexplainedFindings)], checker: checker)) {
+    var search = PlanSearch(RepairPlan([.init(openFindings)], checker: checker)) {
       checker, findings in
-      Self.checkPermittedFixes(of: findings.filter { !score.outlines.cover($0) }, by: checker)
+      Self.checkPermittedFixes(of: findings, by: checker)
         .filter { !changesChosenStore($0.value.fix) }
     }
     return search.run(checker)

@@ -60,6 +60,12 @@ struct OutlineParameters {
       isKeyed: isKeyed, canLookUp: callees.allSatisfy { $0.value.statusLookup?.value == true })
   }
 
+  /// A consumer holds its row for as long as its event. Any other lease outlasts a pause and a call.
+  private var lease: Double {
+    operation.consumes.lazy.compactMap { $0.entry.value.visibilityTimeout?.value.inSeconds }.first
+      ?? roundTime(max(30, 3 * (pause ?? 0), 2 * operation.callTimeout))
+  }
+
   private var signed: Double {
     roundTime(max(Self.upload.signed, 2 * (operation.duration?.inSeconds ?? 0)))
   }
@@ -88,7 +94,7 @@ struct OutlineParameters {
         callees.filter {
           $0.takesKeys && $0.value.idempotencyWindow?.value.inSeconds ?? Self.usualWindow == window
         }),
-      "lease": timeText(roundTime(max(30, 3 * (pause ?? 0), 2 * operation.callTimeout))),
+      "lease": timeText(lease),
       "lock": operation.value.holds.map { code("\($0.value)") },
       "signed": timeText(signed), "abandoned": timeText(uploadAge),
       "wait": waits.map(\.value.inSeconds).max().map(timeText), "earlier": codes(waits.map(\.name)),

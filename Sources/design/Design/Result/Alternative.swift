@@ -1,4 +1,5 @@
 import Analysis
+import SystemGraph
 import TextFormatting
 
 /// A complete design that the search weighed and did not choose.
@@ -79,5 +80,14 @@ package struct Alternative: Sendable {
   /// A requirement that this design meets and another one misses.
   package func meets(missedBy other: Score) -> Shortfall? {
     other.shortfalls.first { $0.size > 0 && score.meets($0.requirement) }
+  }
+}
+
+extension Alternative {
+  /// The best products, if the design keeps its vendor-free stores because of their defect.
+  init(_ design: TargetDesign, rejectedFor defect: String) {
+    self.init(
+      summary: English.list(unique(design.stores.map(\.product))), store: "", options: [],
+      score: design.score, reason: defect, analysis: design.analysis)
   }
 }

@@ -80,8 +80,7 @@ extension TargetDesign.Choice {
       parameters = texts.fill(recipe.parameters)
       outline = Outline(
         premise: texts.fill(recipe.premise), rules: texts.fill(recipe.rules),
-        decisions: texts.fill(recipe.decide), covers: recipe.covers,
-        provides: recipe.provides.compactMap(RequirementKind.init))
+        decisions: texts.fill(recipe.decide))
     }
     // Report missing values only for built-in topics, since `$` in a user's text may be literal.
     if !topic.isCustom {

@@ -29,14 +29,11 @@ extension TargetDesign {
     package let replaces: String?
     /// A short label for the product and its layout, without store or region names.
     package let title: String
-    /// The duration of a manual regional failover, in seconds; `nil` if there is none.
-    package let manualFailover: Double?
+
     /// What any product for the store must provide, as noun phrases.
     package let mustProvide: [String]
     /// The products that satisfy `mustProvide`, best first.
     var candidates: [ProductExample]
-    /// The titles of the products that missed a requirement in the search.
-    var unfit: [String] = []
 
     package var kind: Archetype.Kind? { Archetype.Kind(rawValue: archetype) }
   }
@@ -81,10 +78,7 @@ extension TargetDesign.NewStore {
       ? " \(layout.phrase)" : ""
     title = (placement.isSharded ? "sharded " : "") + product + spread
     summary = kind == .cdn ? product : "\(product) \(Self.location(of: profile, placement))"
-    let mustMove = (store.readers + store.writers).contains {
-      $0.plan.requirements.survive?.value == .region
-    }
-    manualFailover = mustMove ? placement.manualFailover : nil
+
     mustProvide = placement.mustProvide
     candidates = input.examples(of: placement, carrying: profile.load)
     var planned = profile.load

@@ -12,12 +12,14 @@ extension TargetDesign {
     .byzantine,
   ]
 
-  /// Why a proposal should keep its vendor-free stores; `nil` if its products implement the approach.
-  var productDefect: String? {
+  /// Why a proposal should keep its vendor-free stores; `nil` if these products implement them.
+  func defect(implementing approach: TargetDesign) -> String? {
     // Never fall back to vendor-free stores if that would replace a product that the user declared.
-    guard let approachScore, !source.description.declaresProduct else { return nil }
+    guard let score = approach.candidate?.score, !source.description.declaresProduct else {
+      return nil
+    }
     guard obstacles.isEmpty else { return isChanged ? nil : obstacles.joined(separator: " ") }
-    return ownDefect ?? (source.description.namesProduct ? nil : lostGuarantee(of: approachScore))
+    return ownDefect ?? (source.description.namesProduct ? nil : lostGuarantee(of: score))
   }
 
   /// Whether a proposal has a defect caused by the designer's choices rather than by the spec.
@@ -39,10 +41,11 @@ extension TargetDesign {
   /// The first defect caused by the designer's choices rather than by the spec, as a sentence.
   private var ownDefect: String? {
     guard isChanged else { return nil }
-    let table = NeedsTable(target: self, findings: [])
+
     let misplaced = source.facts.graph.data.filter { item in
       !item.writingRegions.isEmpty && stores.contains { $0.items.contains(item.name) }
-        && analysis.facts.graph.item(item.name).flatMap(table.placement)?.status == .missed
+        && analysis.facts.graph.item(item.name)?.placement(in: analysis.facts.graph)?.status
+          == .notMet
     }
     if let items = codes(misplaced.map(\.name)) {
       return
@@ -77,8 +80,8 @@ extension TargetDesign {
     func isForced(_ finding: Finding) -> Bool {
       analysis.knowledge.threatened(by: finding.rule).contains { infeasible.contains($0.rawValue) }
     }
-    let finding = unexplainedFindings.first {
-      $0.rule.severity >= .high && !$0.isPresumed && !isForced($0)
+    let finding = openFindings.first {
+      $0.rule.severity >= .high && $0.rule.reports.isEmpty && !$0.isPresumed && !isForced($0)
         && (isUsers($0.subject)
           ? isOwnViolation($0) || isOwnPlacement($0)
           : $0.subject.kind != .store || isOwn($0.subject.name))

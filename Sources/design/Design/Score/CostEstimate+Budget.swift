@@ -19,8 +19,8 @@ extension CostEstimate {
 
   package static let budgetCheck: BudgetCheck = { facts, knowledge in
     guard !facts.graph.isUnbuilt else { return .notShown("the spec has no deployment to price") }
-    return CostEstimate(facts, knowledge, tables: Outline.tables(in: facts, knowledge: knowledge))
-      .conclusion(in: facts)
+    let tables = Outline.tables(of: Outlines(facts, knowledge).all, in: facts)
+    return CostEstimate(facts, knowledge, tables: tables).conclusion(in: facts)
   }
 
   /// Whether the estimated cost meets the `budget` constraint; `nil` if the spec has no budget.
@@ -39,9 +39,9 @@ extension CostEstimate {
         "stores and servers cost an estimated \(dollarText(total)) a month in the first year\(warning)"
       ).with(basis: .estimate)
     }
-    if leastTotal(in: facts) <= budget,
-      let guess = guesses(in: facts).max(by: { $0.dollars < $1.dollars })
-    {
+    let guesses = guesses(in: facts)
+    let leastTotal = guesses.reduce(total) { $0 - $1.dollars * (1 - 1 / Self.guessError) }
+    if leastTotal <= budget, let guess = guesses.max(by: { $0.dollars < $1.dollars }) {
       return .notShown(
         "the estimate of \(dollarText(total)) a month is above the budget, but \(dollarText(guess.dollars)) of it assumes \(guess.text). \(guess.remedy)"
       ).with(
@@ -49,20 +49,14 @@ extension CostEstimate {
         caveat: .assumedShortfall)
     }
     let largest = lines.max { $0.dollars < $1.dollars }.map {
-      " The largest part is \(dollarText($0.dollars)) for \($0.name.isEmpty ? "the servers" : code($0.name))."
+      "; the largest part is \(dollarText($0.dollars)) for \($0.name.isEmpty ? "the servers" : code($0.name))"
     }
     return .notMet(
-      "it costs about \(dollarText(total)) a month\(proviso(in: spec)), against \(dollarText(budget))",
+      "it costs about \(dollarText(total)) a month\(proviso(in: spec)), against \(dollarText(budget))\(largest ?? "")",
       fix: "Compare the estimate with your bill, and then reduce the cost or raise the `budget`."
-        + (largest ?? "")
     ).with(
       ratio: total / budget, attained: dollarText(total), basis: .estimate,
       caveat: low <= budget ? .rough : nil)
-  }
-
-  /// The total if every guess is too high by a factor of `guessError`.
-  func leastTotal(in facts: FactBase) -> Double {
-    guesses(in: facts).reduce(total) { $0 - $1.dollars * (1 - 1 / Self.guessError) }
   }
 
   private func guesses(in facts: FactBase) -> [Guess] {

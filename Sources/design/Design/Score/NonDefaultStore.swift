@@ -82,7 +82,8 @@ struct NonDefaultStore: Sendable {
       }
     }
     guard let rival else {
-      if let scheme = design.schemes[store], scheme.merges || scheme.option.id == "consensus",
+      if let scheme = design.candidate?.sketch.placement(of: store)?.explainedScheme,
+        scheme.merges || scheme.option.id == "consensus",
         let phrase = scheme.option.recipe.phrase
       {
         return "The approach needs \(phrase), which one relational primary does not provide."

@@ -39,9 +39,8 @@ package struct Score: Sendable {
   /// Scores an analyzed design. `broken` has a sentence for each constraint that it is known to
   /// break. If `countsCapacity` is set, a load above a product's planning capacity is a flaw.
   package init(_ analysis: Analysis, breaking broken: [String] = [], countsCapacity: Bool = true) {
-    let outlines = Outline.all(in: analysis.facts, knowledge: analysis.knowledge)
-    let findings = analysis.findings.filter { !outlines.cover($0) }
-    let open = findings.filter {
+    let outlines = Outline.all(in: analysis)
+    let open = analysis.findings.filter {
       !$0.isAccepted && $0.rule.severity >= .medium && $0.rule.reports.isEmpty
     }
     var flaws = broken.map { Flaw(kind: .forbidden, key: $0, subject: "", text: $0) }
@@ -87,14 +86,12 @@ package struct Score: Sendable {
     self.concerns = concerns
     self.outlines = outlines
     portedBlueprints = analysis.description.instances.compactMap { instance in
-      BlueprintDesign.database(of: instance, in: analysis).map { (instance.name, $0.fit) }
+      BlueprintDesign.database(of: instance, in: analysis.facts, analysis.knowledge).map {
+        (instance.name, $0.fit)
+      }
     }.filter { $0.fit != .tested }
     cost = CostEstimate(analysis.facts, analysis.knowledge, tables: outlines.tables)
-    let results =
-      findings.count == analysis.findings.count
-      ? analysis.requirements : analysis.requirements.counting(findings)
-    shortfalls = Shortfall.all(
-      in: analysis, results: results, outlines: outlines, costing: cost)
+    shortfalls = Shortfall.all(in: analysis, costing: cost)
     priorities = PriorityOrder(analysis.description)
   }
 

@@ -44,15 +44,10 @@ package struct Shortfall: Sendable {
     "it \(isNotMet ? "does not meet" : "may not meet") `\(requirement)`\(subject.isEmpty ? "" : " for \(code(subject))"): \(reason)"
   }
 
-  /// Returns a design's shortfalls, except those that one of `outlines` addresses.
-  static func all(
-    in analysis: Analysis, results: RequirementResults, outlines: [TargetDesign.Choice],
-    costing cost: CostEstimate
-  ) -> [Shortfall] {
+  static func all(in analysis: Analysis, costing cost: CostEstimate) -> [Shortfall] {
     let spec = analysis.description
     var shortfalls = analysis.facts.graph.operations.flatMap { node in
-      let own = results[node].filter { outlines.answering($0, of: node) == nil }
-      return own.compactMap { Shortfall($0, of: node, analysis.knowledge) }.groups(
+      analysis.requirements[node].compactMap { Shortfall($0, of: node, analysis.knowledge) }.groups(
         by: \.requirement
       )
       .compactMap {

@@ -30,8 +30,11 @@ final class Builder: Sendable {
     for stage in stages where sketch.obstacles.isEmpty {
       guard let workload = workload(of: sketch) else { return nil }
       let next = run(stage, on: sketch, workload, validates: false)
-      let isValid = stage == stages.last || self.workload(of: next) != nil
+      let isValid = self.workload(of: next) != nil
       sketch = isValid ? next : run(stage, on: sketch, workload, validates: true)
+    }
+    if sketch.obstacles.isEmpty, let facts = workload(of: sketch)?.facts {
+      sketch.tree.declare(Outline.needed(in: facts, knowledge: input.knowledge))
     }
     return sketch
   }

@@ -79,6 +79,9 @@ struct Placement: Sendable {
     return term("failover_seconds").flatMap { Double($0) } ?? layout.failoverSeconds
   }
 
+  /// Whether the product has point-in-time backups.
+  var restoresToAnyTime: Bool { YAMLValue.map(offering.backups)["point_in_time"] != "false" }
+
   /// Whether transactions lock rows, and can skip those that are locked.
   var hasRowLocks: Bool { archetype.isSQL && term("locks") != "none" }
 
@@ -282,6 +285,14 @@ extension Sketch {
       "product": .text(offering.id), "role": (role ?? placement.archetype.role).map(YAMLValue.text),
       "per": placement.layout.has(.separate) ? "region" : nil,
     ])
+    // Within one region, only a store that needs no quorum serves both sides of a partition.
+    if input.topology.regions.count < 2, !offering.availableSettings.isEmpty,
+      workload.graph.operations.contains(where: {
+        $0.plan.requirements.onPartition?.value == .continue
+      })
+    {
+      stores[name].fill(["settings": .map(offering.availableSettings)])
+    }
     // Fill in reverse, so that the layout's keys take precedence over the product's.
     for entry in (placement.keys ?? []).reversed() {
       stores[name].fill([entry.key: entry.value])

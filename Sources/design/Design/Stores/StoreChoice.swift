@@ -148,8 +148,11 @@ struct StoreChoice {
   ) -> [Placement] {
     let all = kinds.flatMap { kind in
       layouts.flatMap { layout in
-        let capable = input.withProducts.placements(of: kind, in: layout, named: product).filter {
+        var capable = input.withProducts.placements(of: kind, in: layout, named: product).filter {
           needs.allSatisfy($0.offers) && scheme?.isImplemented(by: $0) != false
+        }
+        if input.prefersPointInTime, kind.isGeneral, capable.contains(where: \.restoresToAnyTime) {
+          capable.removeAll { !$0.restoresToAnyTime }
         }
         let suited = capable.filter { prefersPostgreSQL && $0.hasRowLocks }
         let preferred =

@@ -31,6 +31,10 @@ struct DesignInput: Sendable {
   private(set) var isVendorFree = false
   /// The scheme that the approach gives each item, which its product must implement.
   var schemes: [String: Scheme] = [:]
+  /// The approach's other choices, from which the search for products starts.
+  private(set) var start: Selection = [:]
+  /// Whether a report on the approach has asked for point-in-time backups.
+  private(set) var prefersPointInTime = false
   /// The results of `placements`, which every candidate asks for.
   let knownPlacements = Memo<[String?], [Placement]>()
   private let regionClasses = Memo<String, Int>()
@@ -68,10 +72,21 @@ struct DesignInput: Sendable {
     return input
   }
 
+  /// The input for the products that implement a vendor-free design.
+  func implementing(_ approach: TargetDesign) -> DesignInput? {
+    guard let sketch = approach.candidate?.sketch else { return nil }
+    var input = self
+    input.schemes = sketch.schemes.filter { spec.data[$0.key] != nil }
+    input.start = sketch.selection.filter { !$0.key.isAboutStore }
+    input.prefersPointInTime = !spec.asksForPrice
+    return input
+  }
+
   /// The input for a variant of the spec, with the same approach.
   func rebased(on variant: Analysis) -> DesignInput? {
     guard var input = DesignInput(variant) else { return nil }
     (input.isVendorFree, input.schemes) = (isVendorFree, schemes)
+    input.prefersPointInTime = prefersPointInTime
     return input
   }
 
@@ -99,7 +114,10 @@ struct DesignInput: Sendable {
     // stores.
     if graph.isUnbuilt { self.tree.rest.fill(["system": ["stage": "greenfield"]]) }
     for name in spec.assumedRemoteClients.sorted() {
-      self.tree["operations"][name]["from"] = graph.operation(name).map { .texts($0.clientRegions) }
+      let regions = graph.operation(name)?.clientRegions ?? []
+      self.tree["operations"][name]["from"] = .texts(regions)
+      self.tree.rest["unconfirmed", "operations.\(name).from"] = .text(
+        "[\(regions.joined(separator: ", "))]")
     }
     for name in openStores where unfit.contains(name) {
       for key in Self.productKeys { self.tree["stores"][name][key] = nil }
@@ -223,8 +241,6 @@ struct DesignInput: Sendable {
 }
 
 extension SystemDescription {
-  /// Whether the operations are still to be built, so that the spec has no code to fix.
-  package var isNew: Bool { [.greenfield, .legacy].contains(system.value.stage?.value) }
 
   /// Whether the user has chosen a product, which a proposal then keeps even if it misses a requirement.
   package var namesProduct: Bool { constraints?.value.required.isEmpty == false || declaresProduct }

@@ -37,7 +37,9 @@ final class Workload: Sendable {
     let hasOwnTopics = input.knowledge.topics.contains { $0.isCustom && $0.use != nil }
     (facts, allNeeds) = input.analysis.evaluatingFacts(
       of: spec, in: file, withEstimates: hasOwnTopics)
-    outlineTables = Once { [facts] in Outline.tables(in: facts, knowledge: input.knowledge) }
+    outlineTables = Once { [facts] in
+      Outline.tables(of: Outline.needed(in: facts, knowledge: input.knowledge), in: facts)
+    }
   }
 
   func needs(of operation: OperationNode) -> Needs {
@@ -216,8 +218,6 @@ extension OperationNode {
 }
 
 extension ServiceNode {
-  /// Whether calls can carry an idempotency key. A team can add keys to its own services.
-  var takesKeys: Bool { value.idempotencyKeys?.value ?? !isExternal }
 
   var slowest: Double? { value.slowest }
   var timeout: Double { value.timeout }
@@ -231,7 +231,7 @@ extension DataNode {
   var isContended: Bool {
     isBounded || !invariants.isDisjoint(with: [.unique, .exactlyOne, .sequentialID, .sumPreserved])
   }
-  package var isBlob: Bool { value.dataClass?.value == .blob || value.type?.value == .blob }
+
   var isEscrowed: Bool { value.escrow?.value == true }
   var isLog: Bool { value.type?.value == .log }
   var isCounter: Bool { value.type.map { $0.value == .counter } ?? isOf(.counter) }

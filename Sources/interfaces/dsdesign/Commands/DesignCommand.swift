@@ -89,7 +89,7 @@ struct DesignCommand: ParsableCommand {
     Terminal.printError(Terminal.formattedForTerminal(design.notes.markdown))
     let isSerious =
       design.target.noProductReason != nil || design.target.hasOwnDefect
-      || design.target.unexplainedFindings.contains {
+      || design.target.openFindings.contains {
         $0.rule.severity >= .high && !$0.isPresumed
       }
     if isSerious || !design.obstacles.isEmpty || !design.unmetRequests.isEmpty { throw ExitCode(1) }

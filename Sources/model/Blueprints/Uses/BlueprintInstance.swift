@@ -88,8 +88,6 @@ package final class BlueprintInstance: Expansion {
   func sheet(on store: StoreFigures) -> FigureSheet { Self.sheet(blueprint, inputs, on: store) }
 
   /// The services that the answers name.
-  package var services: [String] { Self.services(of: blueprint, in: inputs) }
-
   static func services(of blueprint: Blueprint, in inputs: [String: Figure]) -> [String] {
     func names(_ figure: Figure) -> [String] {
       guard case .map(let entries) = figure else { return figure.items.flatMap(names) }

@@ -9,7 +9,7 @@ package struct DesignUse: Sendable {
     case retention
     case sideEffects = "side-effects"
     case protocols, recovery, workers, stores, copies, events, reads, servers, sizing, safeguards
-    /// The phase whose topics only describe a protocol in prose, without changing the spec.
+    /// The phase whose topics only describe a protocol in prose, which the spec names under `outline`.
     case outlines
   }
 

@@ -9,6 +9,8 @@ package struct Conclusion: Sendable {
     /// The requirement holds if an unenforced duration or rate stays within a limit, and its
     /// typical value is at most a tenth of that limit.
     case metIf
+    /// The requirement depends on a protocol that the spec only names under `outline`.
+    case toImplement
     case notShown
     case notMet
   }
@@ -69,7 +71,7 @@ package struct Conclusion: Sendable {
   /// ignores it.
   package static let satisfied = Conclusion(status: .met, reason: "", isOnlyPremise: true)
 
-  package var holds: Bool { status <= .metIf }
+  package var holds: Bool { status <= .toImplement }
   /// The reason, as a clause that can stand without the status.
   package var clause: String { status == .metIf ? "it holds if \(reason)" : reason }
 
@@ -77,6 +79,10 @@ package struct Conclusion: Sendable {
 
   package static func metIf(_ condition: String) -> Conclusion {
     .init(status: .metIf, reason: condition)
+  }
+
+  package static func toImplement(_ reason: String) -> Conclusion {
+    .init(status: .toImplement, reason: reason)
   }
 
   package static func notShown(_ reason: String, at causes: Node?...) -> Conclusion {

@@ -38,6 +38,9 @@ extension StoreNode {
 
 /// Where the copies of an item are.
 extension DataNode {
+  /// The first store of the item that is not a cache, or its first cache if there is no such store.
+  package var home: StoreNode? { stores.first { !$0.isCache } ?? stores.first }
+
   /// The regions in the item's `written_in`.
   package var writingRegions: [String] { unique(value.writtenIn.values.map(\.region)) }
 

@@ -28,6 +28,7 @@ public struct DataItem: Record {
   package var dataLoss: Stated<ToleratedLoss>?
   package var resident: Stated<Bool>?
   package var keepFor: Stated<Retention>?
+  package var outline: StatedList<String> = .init()
   package var tombstones: Stated<Retention>?
   package var compression: Stated<Double>?
   package var largestTenant: Stated<Percentage>?
@@ -139,6 +140,10 @@ public struct DataItem: Record {
     Field(
       "largest_tenant", \.largestTenant, bounds: .positive,
       "Fraction of the item's size and traffic that belongs to one tenant, which one shard must hold.",
+      affects: [])
+    Field(
+      "outline", \.outline,
+      "Protocols that are still to be implemented, such as `saga`. They are not checked, and count only in a new system.",
       affects: [])
   }
 

@@ -68,6 +68,7 @@ public struct Operation: Record {
   package var tolerates: StatedList<Tolerance> = .init()
   package var oncePer: Stated<DataName>?
   package var optionalDependencies: StatedList<ComponentName> = .init()
+  package var outline: StatedList<String> = .init()
 
   public init() {}
 
@@ -302,6 +303,10 @@ public struct Operation: Record {
       "optional", \.optionalDependencies,
       "All of the services and stores that the operation can do without.",
       affects: [.survive, .availability, .recoveryTime])
+    Field(
+      "outline", \.outline,
+      "Protocols that are still to be implemented, such as `saga`. They are not checked, and count only in a new system.",
+      affects: [.atomicity])
   }
 
   /// Reads the fields. An `idempotency_key` of `false`, `no` or `none` is treated as omitted, and

@@ -32,6 +32,7 @@ public struct Service: Record {
   package var maxClockOffset: Stated<Duration>?
   package var reversible: Stated<Bool>?
   package var statusLookup: Stated<Bool>?
+  package var outline: StatedList<String> = .init()
   public var run = OperationalProfile()
 
   public init() {}
@@ -72,6 +73,10 @@ public struct Service: Record {
     Field(
       "stands_in_for", \.standsInFor, "Service that this one takes over from if it fails.",
       affects: [.survive, .recoveryTime])
+    Field(
+      "outline", \.outline,
+      "Protocols that are still to be implemented, such as `saga`. They are not checked, and count only in a new system.",
+      affects: [])
     Field(
       "concurrency", \.concurrency, bounds: .atLeast(1),
       "Number of requests or messages that one process handles at a time.",

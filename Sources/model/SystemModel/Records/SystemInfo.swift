@@ -82,3 +82,8 @@ extension SystemDescription {
   /// The average load as a share of the peak. A third is typical of a daily cycle.
   package var averageShare: Double { system.value.scale?.value.averageLoad?.value.fraction ?? 0.3 }
 }
+
+extension SystemDescription {
+  /// Whether the operations are still to be built, so that the spec has no code to fix.
+  package var isNew: Bool { [.greenfield, .legacy].contains(system.value.stage?.value) }
+}

@@ -49,7 +49,7 @@ package struct ChecklistPlan {
 
   /// A note that the checklist describes a proposal that has not been built yet.
   var preface: String {
-    let open = report.target?.verdict.map { VerdictText($0).sentences() } ?? []
+    let open = report.target.map { ProposalSummary($0).sentences } ?? []
     return
       ([
         "\(MarkdownText.code(report.sourceName)) has no architecture yet, so this checklist is about its proposal. All safeguards are still to be built."

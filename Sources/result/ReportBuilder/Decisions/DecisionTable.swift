@@ -21,7 +21,7 @@ package struct DecisionTable {
 
   package init(_ report: Report, steps: [PresentedFinding], isFull: Bool = false) {
     (self.report, self.isFull) = (report, isFull)
-    self.steps = report.isProposal ? [] : steps.filter { $0.severity >= .medium }
+    self.steps = steps.filter { $0.severity >= .medium }
     prose = Prose(report.analysis)
   }
 

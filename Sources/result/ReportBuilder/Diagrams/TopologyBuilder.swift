@@ -16,9 +16,9 @@ struct TopologyBuilder {
   private let target: Analysis
   private let steps: [FindingSummary.Entry]
 
-  init(_ report: Report) {
+  init(_ report: Report, marking steps: [FindingSummary.Entry]) {
     today = report.analysis
-    steps = report.isProposal ? [] : report.steps.major
+    self.steps = steps
     target = report.describesTarget ? report.target?.analysis ?? today : today
   }
 

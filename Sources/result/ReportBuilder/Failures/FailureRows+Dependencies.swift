@@ -8,23 +8,33 @@ import TextFormatting
 
 /// The failures of called services, caches and workers.
 extension FailureRows {
-  /// The table rows for dependency failures. For a proposed design, the rows show how each failure
-  /// is handled. For an existing system, only cascading failures get a row.
+  /// The table rows for dependency failures. A system that is still to be built has a row for each
+  /// dependency, which says how to handle it. In an existing one, only cascading failures get a row.
   var dependencies: [ReportedFailure] {
-    guard let proposal else {
-      return preparedLocks + coldCaches + NumbersSections(analysis: analysis).amplifiedFaults
-    }
-    let callees = graph.services.filter { !$0.callers.isEmpty }.map { row(for: $0, in: proposal) }
-    let caches = proposal.stores.filter { graph.store($0.name)?.isCache == true }.map { cache in
-      let readers = names(graph.store(cache.name)?.readers.map(\.name) ?? [])
+    let isNew = graph.description.isNew
+    return
+      (isNew
+      ? graph.services.filter { !$0.callers.isEmpty }.prefix(ReportResult.rowLimit).map(row)
+        + caches + blueprintParts : [])
+      + preparedLocks + (isNew ? [] : coldCaches)
+      + NumbersSections(analysis: analysis).amplifiedFaults
+  }
+
+  private var caches: [ReportedFailure] {
+    graph.stores.filter(\.isCache).prefix(ReportResult.rowLimit).map { cache in
+      let isCDN =
+        cache.product.flatMap { analysis.knowledge.archetypes.archetype(of: $0.id) }?.kind == .cdn
       return ReportedFailure(
         failure: "\(MarkdownText.code(cache.name)) is down",
-        effect: cache.kind == .cdn
-          ? "\(readers): fails, unless clients can use a second CDN"
-          : "\(readers): every read goes to the store, which is sized only for the misses, so shed load"
-      )
+        effect: names(cache.readers.map(\.name))
+          + (isCDN
+            ? ": fails, unless clients can use a second CDN"
+            : ": every read goes to the source, so shed the load that it is not sized for"))
     }
-    let parts = proposal.blueprints.filter { $0.fit != .outline }.flatMap { design in
+  }
+
+  private var blueprintParts: [ReportedFailure] {
+    analysis.blueprints.filter { $0.fit != .outline }.flatMap { design in
       design.text.failures.map { (name: design.name, failure: $0) }
     }.groups { [$0.failure.part, $0.failure.effect, $0.failure.loss] }.map { alike in
       let failure = alike[0].failure
@@ -34,7 +44,6 @@ extension FailureRows {
         effect: failure.effect,
         loss: failure.loss)
     }
-    return callees + caches + parts
   }
 
   /// The rows for two-phase commit coordinators whose failure blocks writers on prepared rows.
@@ -66,13 +75,13 @@ extension FailureRows {
     }
   }
 
-  private func row(for service: ServiceNode, in proposal: TargetDesign) -> ReportedFailure {
+  private func row(for service: ServiceNode) -> ReportedFailure {
     let callers = unique(service.callers)
-    let effects = callers.groups { reaction(of: $0, to: service, in: proposal) }.map {
-      "\(names($0.map(\.name))): \(reaction(of: $0[0], to: service, in: proposal))"
+    let effects = callers.groups { reaction(of: $0, to: service) }.map {
+      "\(names($0.map(\.name))): \(reaction(of: $0[0], to: service))"
     }
     let losses = callers.compactMap { caller in
-      proposal.blueprints.owning(caller.name).flatMap {
+      analysis.blueprints.owning(caller.name).flatMap {
         $0.entry(in: $0.text.losses, for: caller.name)
       }
     }
@@ -82,19 +91,17 @@ extension FailureRows {
   }
 
   private func reaction(
-    of operation: OperationNode, to service: ServiceNode, in proposal: TargetDesign
+    of operation: OperationNode, to service: ServiceNode
   )
     -> String
   {
-    if let design = proposal.blueprints.owning(operation.name),
+    if let design = analysis.blueprints.owning(operation.name),
       let reaction = design.entry(in: design.text.outages, for: operation.name)
     {
       return reaction
     }
-    let outline = proposal.choices.first {
-      $0.subject == operation.name && $0.topic == "remote-calls"
-    }
-    return switch outline?.id {
+    let outline = analysis.outlines[operation.record.path].first { $0.topic.id == "remote-calls" }
+    return switch outline?.option.id {
     case "saga" where service.value.idempotencyKeys?.value != true:
       "the outcome stays open until a lookup or a person settles it"
     case "intent-then-call", "saga": "the outcome stays open, and a job repeats the call"

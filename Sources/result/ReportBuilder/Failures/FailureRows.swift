@@ -7,7 +7,9 @@ import TextFormatting
 
 /// The failure table of a report, a proposal and a review.
 package struct FailureRows {
-  typealias Outcomes = [(operation: OperationNode, outcome: FailureOutcome)]
+  typealias Outcomes = [(
+    operation: OperationNode, outcome: FailureOutcome, recovery: FailureEffects.Recovery?
+  )]
   private typealias Located = (
     key: FailureKey, effects: [String], losses: [String], outcomes: Outcomes
   )
@@ -18,11 +20,7 @@ package struct FailureRows {
   static let anyZone = FailureKey(kind: .zone, name: "")
 
   let analysis: Analysis
-  /// The proposed design that was analyzed; `nil` if the analysis is not of a proposal.
-  let proposal: TargetDesign?
-  /// The user's operations, and their indices in the analysis.
   let operations: [OperationNode]
-  private let indices: [Int]
   private let isFull: Bool
   /// The findings of medium or higher severity about each store, by its name.
   let storeFindings: [String: [Finding]]
@@ -33,13 +31,9 @@ package struct FailureRows {
 
   var graph: Graph { analysis.facts.graph }
 
-  package init(_ report: Report, isFull: Bool = false) {
-    let (analysis, proposal) = (report.analysis, report.isProposal ? report.target : nil)
-    (self.analysis, self.proposal, self.isFull) = (analysis, proposal, isFull)
-    indices = analysis.operations.indices.prefix(Self.operationLimit).filter {
-      proposal?.isUsers(analysis.operations[$0].subject) != false
-    }
-    operations = indices.map { analysis.facts.graph.operations[$0] }
+  package init(_ analysis: Analysis, isFull: Bool = false) {
+    (self.analysis, self.isFull) = (analysis, isFull)
+    operations = Array(analysis.facts.graph.operations.prefix(Self.operationLimit))
     storeFindings = Dictionary(
       grouping: analysis.findings.filter {
         $0.subject.kind == .store && $0.rule.severity >= .medium
@@ -139,18 +133,21 @@ package struct FailureRows {
   private var outcomes: [(key: FailureKey, outcomes: Outcomes)] {
     let overloads = NumbersSections(analysis: analysis).overloadingFailures
     var all: [FailureKey: Outcomes] = [:]
-    for (index, operation) in zip(indices, operations) {
-      let numbers = analysis.numbers.operations[index]
+    for (operation, numbers) in zip(operations, analysis.numbers.operations) {
       // With only two regions, isolating a region is the same failure as losing the link.
       let islands = numbers.cutOff.count > 2 ? numbers.cutOff : []
       let failures =
-        numbers.losses.map { (FailureKey($0.loss), $0.outcome) }
-        + islands.map { (FailureKey(cutOff: $0.region), $0.outcome) }
-      for (key, var outcome) in failures {
+        numbers.losses.map { (FailureKey($0.loss), $0.outcome, Optional($0.loss)) }
+        + islands.map { (FailureKey(cutOff: $0.region), $0.outcome, nil) }
+      for (key, var outcome, loss) in failures {
         if outcome.state != .refuses, overloads[operation.name]?.contains(key) == true {
           outcome.isShort = true
         }
-        all[key, default: []].append((operation, outcome))
+        let isStopped = outcome.state == .refuses && outcome.causeSuffix.isEmpty
+        let recovery = loss.flatMap {
+          isStopped ? analysis.failureEffects.recovery(of: operation, from: $0) : nil
+        }
+        all[key, default: []].append((operation, outcome, recovery))
       }
     }
     // Omit the isolation of a region that has only clients, because they obviously lose access.
@@ -200,12 +197,12 @@ package struct FailureRows {
     let worst = own.max {
       ($0.outcome.state, $0.outcome.pauseSeconds) < ($1.outcome.state, $1.outcome.pauseSeconds)
     }
-    return worst.flatMap { interruption(of: $0.operation, $0.outcome, by: key) }
+    return worst.flatMap { interruption($0.outcome, until: $0.recovery, by: key) }
   }
 
   private func requirements(challengedBy key: FailureKey, _ outcomes: Outcomes) -> [[String]] {
     let losing = lostData(by: key, outcomes).map(\.store)
-    return outcomes.flatMap { operation, outcome -> [[String]] in
+    return outcomes.flatMap { operation, outcome, _ -> [[String]] in
       guard isCovered(key, for: operation) else { return [] }
       let stops = outcome.state == .refuses && outcome.refusedIn.isEmpty && key.kind != .power
       let loses = operation.writtenStores.contains(where: losing.contains(identical:))
@@ -217,23 +214,6 @@ package struct FailureRows {
         return path
       }
     }
-  }
-
-  private func isMovedByOperator(_ operation: OperationNode) -> Bool {
-    analysis.requirements[operation].contains {
-      $0.kind == .survive && $0.conclusion.caveat == .needsOperator
-    }
-  }
-
-  /// Whether an operator is assumed to restore the operation after this failure stops it. This is
-  /// inferred from the operation meeting an RTO that covers the failure.
-  private func isRecoveredByOperator(_ operation: OperationNode, from key: FailureKey)
-    -> Bool
-  {
-    isCovered(key, for: operation)
-      && analysis.requirements[operation].contains {
-        $0.kind == .recoveryTime && $0.conclusion.holds
-      }
   }
 
   /// Whether the operation is required to survive this kind of failure.
@@ -256,7 +236,7 @@ package struct FailureRows {
 
   /// Describes how a failure disrupts an operation; `nil` if the operation is unaffected.
   private func interruption(
-    of operation: OperationNode, _ outcome: FailureOutcome, by key: FailureKey
+    _ outcome: FailureOutcome, until recovery: FailureEffects.Recovery?, by key: FailureKey
   )
     -> String?
   {
@@ -273,14 +253,12 @@ package struct FailureRows {
         + (outcome.isShort ? ", then overloaded" : "")
     case .unknown: return outcome.lacksMajority ? "may be down" : "unknown"
     case .refuses where outcome.refusedIn.isEmpty:
-      let manual = (proposal?.stores ?? []).filter { store in
-        key.kind == .region && operation.stores.contains { $0.name == store.name }
-      }.compactMap(\.manualFailover).max()
-      return manual.map { "down until an operator fails over, in about \(timeText($0))" }
-        ?? (key.kind == .region && isMovedByOperator(operation)
-          ? "down until an operator fails over"
-          : cause.isEmpty && isRecoveredByOperator(operation, from: key)
-            ? "down until an operator recovers it" : "down\(cause)")
+      return switch recovery {
+      case .failover: "down until an operator fails over"
+      case .restore: "down until an operator restores a backup"
+      case .replacement: "down until an operator replaces it"
+      case nil: "down\(cause)"
+      }
     case .refuses:
       let place =
         outcome.refusedIn == [key.name] ? "in that region" : "in \(names(outcome.refusedIn))"

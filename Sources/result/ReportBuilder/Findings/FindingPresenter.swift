@@ -307,7 +307,7 @@ package final class FindingPresenter: Sendable {
         $0.name == name && $0.status >= conclusion.status
       } ?? true
     }.map { name, conclusion in
-      let label = Answer.Status(conclusion.status).label
+      let label = conclusion.status.label
       return
         "After this change, \(MarkdownText.code(name)) is \(label)\(conclusion.holds ? "" : ", because") \(conclusion.reason)."
     }

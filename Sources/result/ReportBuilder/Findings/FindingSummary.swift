@@ -141,7 +141,7 @@ package struct FindingSummary: Sendable {
     let limits = verdict.needsScope ? ["This covers the spec, and not its implementation."] : []
     let problems = problems
     let sentences =
-      (problems.isEmpty ? [broken] : problems) + gaps + verdict.reasons + report.blueprintShortfalls
+      (problems.isEmpty ? [broken] : problems) + gaps + verdict.reasons
       + limits + [excludedFindingsNote]
     return Headline(
       system: name, conclusion: verdict.headline, reasons: sentences.compactMap(\.self))

@@ -6,50 +6,32 @@ import ReportModel
 import TextFormatting
 
 extension ReportedConflict {
-  private static let letters = "ABCDEFGHIJKLMNOPQRSTUVWXYZ".map(String.init)
+  static let letters = "ABCDEFGHIJKLMNOPQRSTUVWXYZ".map(String.init)
 
-  static func all(in report: Report, prose: Prose) -> [ReportedConflict] {
-    let analysis = report.analysis
-    let choices =
-      (report.isProposal ? report.target?.choicesOfRequirements : nil) ?? analysis.choices
-    var stated = zip(letters, choices).compactMap { letter, findings in
+  static func all(_ choices: [[Finding]], prose: Prose, namesKeys: Bool) -> [ReportedConflict] {
+    zip(letters, choices).compactMap { letter, findings in
       findings[0].choice.map {
-        ReportedConflict(letter, $0, findings, prose: prose, namesKeys: !report.isProposal)
+        ReportedConflict(letter, $0, findings, prose: prose, namesKeys: namesKeys)
       }
     }
-    for (index, resolved) in (report.isProposal ? report.target?.settled?.resolutions ?? [] : [])
-      .enumerated()
-    where !resolved.edits.isEmpty {
-      stated[index].options[0].change = ResolutionText.list(resolved.edits)
-    }
-    if !report.isProposal, !stated.isEmpty {
-      let numbers = FindingSummary(report: report, prose: prose).stepNumbers
-      for index in stated.indices { stated[index].step = numbers[choices[index][0].fingerprint] }
-    }
-    // Add the conflicts that a proposal resolves but that no finding reports.
-    let subjects = Set(analysis.choices.joined().map(\.subject.name))
-    let clashes = analysis.clashes.filter { report.isProposal && !subjects.contains($0.subject) }
-    let alike = clashes.groups { clash in
-      clash.requirements + [prose.plain(clash.because)]
-        + clash.relaxations.map { prose.plain($0.text) }
-    }
-    var all =
-      stated
-      + zip(letters.dropFirst(stated.count), alike).map { ReportedConflict($0, $1, prose: prose) }
+  }
+
+  static func all(in report: Report, prose: Prose) -> [ReportedConflict] {
+    let choices = report.analysis.choices
+    var all = all(choices, prose: prose, namesKeys: true)
+    guard !all.isEmpty else { return [] }
+    let numbers = FindingSummary(report: report, prose: prose).stepNumbers
     for index in all.indices {
+      all[index].step = numbers[choices[index][0].fingerprint]
       all[index].treatment = treatment(at: index, in: report)
-      // Conflicts are a proposal's first steps, because the design depends on how they are
-      // resolved.
-      if report.isProposal { all[index].step = index + 1 }
     }
     return all
   }
 
   private static func treatment(at index: Int, in report: Report) -> Treatment {
-    let choices = report.analysis.choices
-    if report.isProposal, index < report.target?.settled?.resolutions.count ?? 0 { return .taken }
-    if report.isProposal, !choices.isEmpty { return .open }
-    guard let finding = choices.dropFirst(index).first?[0], report.steps.major.count > 1 else {
+    guard let finding = report.analysis.choices.dropFirst(index).first?[0],
+      report.steps.major.count > 1
+    else {
       return .followed
     }
     let needs = finding.resolution.needs
@@ -62,7 +44,7 @@ extension ReportedConflict {
     zip(letters, conflicts).first { $1.contains { $0 === finding } }?.0
   }
 
-  private init(_ letter: String, _ clashes: [FeasibilityConflict], prose: Prose) {
+  init(_ letter: String, _ clashes: [FeasibilityConflict], prose: Prose) {
     let clash = clashes[0]
     let names = Phrasing.subjects(clashes.map(\.subject), limit: 4, style: MarkdownText.code)
     let title = Self.title(keys: clash.requirements, of: names)

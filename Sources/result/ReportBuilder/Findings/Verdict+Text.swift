@@ -36,10 +36,14 @@ extension Verdict {
       "The spec does not say which operation of \(MarkdownText.code($0.service)) handles \(MarkdownText.code($0.caller)); set `invokes`."
     }
     return [
-      sentence("The design may not meet", failing),
+      sentence("The design does not meet", failing.filter(\.isRefuted)),
+      sentence("The design may not meet", failing.filter { !$0.isRefuted }),
       sentence("The spec mentions no safeguard that ensures", unverified),
       sentence("dsdesign could not verify", undecided),
       sentence("You have accepted that it may not meet", accepted), call,
+      outlined.isEmpty
+        ? nil
+        : "The protocol of \(Phrasing.subjects(outlined, limit: 4, style: MarkdownText.code)) is only outlined, and not checked.",
       undecidedChecks == 0
         ? nil
         : "The model checker could not decide \(undecidedChecks) of its checks; run `dsdesign verify`.",

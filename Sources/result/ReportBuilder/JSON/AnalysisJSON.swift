@@ -22,14 +22,14 @@ final class AnalysisJSON: Sendable {
 
   init(_ report: Report, withFixes: Bool) {
     fixes = withFixes ? FixJSON(report) : nil
-    target = report.describesTarget ? TargetSections(report) : nil
+    target = report.describesTarget ? TargetSections(deploying: report) : nil
     (self.report, analysis) = (report, report.analysis)
     numbers = NumbersJSON(analysis: analysis)
     evidence = report.evidence
     verification = report.verification
   }
 
-  private var evidenceJSON: EvidenceJSON { EvidenceJSON(file: analysis.facts.file.name) }
+  private var evidenceJSON: EvidenceJSON { EvidenceJSON(file: report.sourceName) }
 
   var members: [String: JSONSection] {
     var sections: [String: JSONSection] = [:]
@@ -89,11 +89,10 @@ final class AnalysisJSON: Sendable {
   /// design's stores do not determine them, returns the weakest guarantees that meet the
   /// operation's requirements.
   private func recommended(for name: String) -> JSONValue? {
-    let design = target?.target.presented
-    let built = design?.analysis ?? analysis
+    let built = target == nil ? analysis : report.target?.analysis ?? analysis
     guard let index = built.description.operations.position(of: name) else { return nil }
     let (behavior, operation) = (
-      OperationBehavior(built, at: index, in: design), built.operations[index]
+      OperationBehavior(built, at: index), built.operations[index]
     )
     let usesCopies = built.facts.graph.operations[index].stores.contains {
       $0.nodes.nodes.count != 1 || $0.isCache && operation.needs.age != nil
@@ -257,7 +256,8 @@ final class AnalysisJSON: Sendable {
     .array(sources.map { ["cite": .string($0.cite), "at": text($0.at)] })
   }
 
-  private func location(_ location: SourceLocation) -> JSONValue {
+  private func location(_ analyzed: SourceLocation) -> JSONValue {
+    let location = report.sourceMap.map { $0[analyzed] ?? $0.start } ?? analyzed
     let start = location.start
     let end = location.end
     return [

@@ -14,7 +14,7 @@ extension Criteria {
   /// One criterion for each requirement that is identical in all specs.
   var requirements: [Criterion] {
     func key(_ row: RequirementTable.Row) -> [String] { row.path + [row.text] }
-    let all = designs.map { RequirementTable($0.analysis, blueprintNeeds: $0.blueprintNeeds).rows }
+    let all = designs.map { RequirementTable($0.analysis).rows }
     let byKey = all.map { Dictionary(grouping: $0, by: key) }
     return Self.common(all.map { $0.map(key) }).map { key in
       let rows = byKey.compactMap { $0[key]?.first }
@@ -23,21 +23,17 @@ extension Criteria {
         title: name,
         gain: "a better result for \(stated.map { MarkdownText.code($0.name) } ?? rows[0].text)",
         goal: stated?.kind.goal,
-        values: zip(rows, designs).map { value(of: $0, named: name, in: $1) },
+        values: rows.map { value(of: $0, named: name) },
         findings: rows.compactMap(\.stated?.finding))
     }
   }
 
-  private func value(of row: RequirementTable.Row, named name: String, in design: ScoredDesign)
+  private func value(of row: RequirementTable.Row, named name: String)
     -> Criterion.Value
   {
     let result = row.reported
     return switch result.status {
-    // Some protocols of a proposal are described only in prose and are missing from its spec. Show
-    // a requirement that depends on such a protocol as "to implement" instead of "not met".
-    case .notMet
-    where design.isProposal && row.stated?.finding.map(design.score.outlines.cover) == true,
-      .toImplement:
+    case .toImplement:
       .init(cell: ReportedRequirement.Status.toImplement.label)
     case .notMet:
       .init(

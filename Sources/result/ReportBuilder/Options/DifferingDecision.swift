@@ -87,7 +87,7 @@ struct DifferingDecision {
   func benchmark(of design: Int, in analysis: Analysis) -> Recommendations? {
     uses[design].map {
       Recommendations(
-        existing: analysis,
+        analysis,
         decisions: [.init(topic: topic.id, option: $0.option.id, subjects: subjects)])
     }
   }

@@ -50,7 +50,7 @@ package struct PlanText {
       "**\(Phrasing.capitalized(String(Sentences.first(action).trimmingSuffix("."))))** (step \(index + 1))."
     // Mention a migration to new stores after the main step, because it takes far longer.
     let warnings = lostWithNewStores.map {
-      "In the proposed stores, \(MarkdownText.code($0.text)) is \(Answer.Status($0.status).label), because \($0.reason). Resolve that before you migrate."
+      "In the proposed stores, \(MarkdownText.code($0.text)) is \($0.status.label), because \($0.reason). Resolve that before you migrate."
     }
     return
       ([main, TargetSections(report)?.newArchitecture].compactMap(\.self) + unique(warnings) + [
@@ -87,13 +87,12 @@ package struct PlanText {
     let gone = plan.steps.indices.filter {
       simpler.closed.contains(plan.steps[$0].findings[0].fingerprint)
     }
-    let conditions =
-      design.verdict?.rows.filter {
-        $0.answer.status != .met && $0.need.path.contains("requirements")
-      } ?? []
-    let missed = codes(unique(conditions.filter { $0.answer.status == .missed }.map(\.need.key)))
+    let conditions = design.analysis.requirements.stated.filter {
+      $0.status != .met && $0.path.contains("requirements")
+    }
+    let missed = codes(unique(conditions.filter { $0.status == .notMet }.map(\.name)))
     let proviso =
-      codes(unique(conditions.filter { $0.answer.status != .missed }.map(\.need.key))).map {
+      codes(unique(conditions.filter { $0.status != .notMet }.map(\.name))).map {
         " (with conditions on \($0))"
       } ?? ""
     let graph = report.analysis.facts.graph
@@ -197,16 +196,16 @@ package struct PlanText {
       stated.results.filter { !$0.conclusion.holds }.compactMap(\.finding)
     }
     let lost = lostWithNewStores
-    return byPath(report.analysis).mapValues { stated in
+    let outcomes = byPath(report.analysis).mapValues { stated in
       if let moved = lost.first(where: { $0.path == stated.path }) {
-        return "\(Answer.Status(moved.status).label) in the new stores"
+        return "\(moved.status.label) in the new stores"
       }
       let relaxing = options.filter { $0.edits.contains(where: stated.isChanged) }.map(\.finding)
       let relaxed = relaxing.isEmpty ? nil : "relaxed\(steps(of: relaxing))"
       guard let after = chosen[stated.path] else { return relaxed ?? "–" }
       guard after.conclusion.holds else {
         return steps(of: causes(after)).isEmpty
-          ? Answer.Status(after.status).label
+          ? after.status.label
           : "needs your input\(steps(of: causes(stated) + causes(after)))"
       }
       let needsChoice = unconditional[stated.path]?.conclusion.holds != true
@@ -215,6 +214,9 @@ package struct PlanText {
         ? "met" : after.reason == stated.reason ? "same condition" : "met if \(after.reason)"
       return relaxed ?? result
         + steps(of: causes(stated) + (needsChoice ? options.map(\.finding) : []))
+    }
+    return outcomes.merging(plan.result.keyResults.map { ($0.path, $0.conclusion.status.label) }) {
+      own, _ in own
     }
   }
 

@@ -1,3 +1,4 @@
+import Analysis
 import Blueprints
 import Design
 import Markup

@@ -288,7 +288,7 @@ package struct BuildSteps {
     let lines = routine.groups(by: instruction).groups { names($0.map(\.subject)) }.map { alike in
       "\(names(alike[0].map(\.subject))): \(alike.map { instruction($0[0]) }.joined(separator: " "))"
     }
-    let advice = (target.verdict?.advice ?? []).groups(by: \.rule.id).map { alike in
+    let advice = target.advice.groups(by: \.rule.id).map { alike in
       "\(names(alike.map(\.subject.name))): \(Sentences.first(Prose(target.analysis).full(alike[0].instead)))"
     }
     let sessions =

@@ -26,7 +26,7 @@ package struct DesignTradeOffs {
 
   /// The design's open problems, other than the unmet requirements in the requirements table.
   var problems: [String] {
-    (target.verdict?.flaws ?? []) + findings
+    target.limitations + findings
   }
 
   /// What the design cannot guarantee.
@@ -37,7 +37,10 @@ package struct DesignTradeOffs {
         : nil
     ]
     let caveats = unique(target.choices.flatMap(\.caveats))
-    return caveats + ([failoverRisk, vectorRisk] + limits).compactMap(\.self)
+    let growth = target.score.shortfalls.filter { $0.requirement == "growth" }.map {
+      "For \(MarkdownText.code($0.subject)), \($0.reason)."
+    }
+    return caveats + growth + ([failoverRisk, vectorRisk] + limits).compactMap(\.self)
   }
 
   private var vectorRisk: String? {
@@ -63,7 +66,7 @@ package struct DesignTradeOffs {
   /// here, because the designer does not apply it.
   private var findings: [String] {
     let prose = Prose(report.analysis)
-    let shown = (target.verdict?.findings ?? []).filter { !restatesConflict($0) }
+    let shown = target.shownFindings.filter { !restatesConflict($0) }
     let fixes = report.fixChecker.checkFixes(of: shown.groups(by: \.rule.id).map { $0[0] })
     return shown.groups(by: \.rule.id).map { group in
       let (first, others) = (group[0], group.dropFirst().map(\.subject.name))
@@ -83,6 +86,15 @@ package struct DesignTradeOffs {
     }
   }
 
+  /// Names the serious findings for which a conflict or a requirement's result stands.
+  var restatedRules: String? {
+    let shown = Set(target.shownFindings.filter { !restatesConflict($0) }.map(\.rule.id))
+    let ids = target.openFindings.filter { $0.rule.severity >= .high }.map(\.rule.id)
+    let hidden = unique(ids).filter { !shown.contains($0) }.map(MarkdownText.code)
+    return hidden.isEmpty
+      ? nil : "On the target spec, `dsdesign analyze` reports \(Phrasing.joined(hidden))."
+  }
+
   /// Whether a finding only says that an operation's requirements conflict.
   private func restatesConflict(_ finding: Finding) -> Bool {
     if finding.choice != nil || report.analysis.conflict(explaining: finding) != nil { return true }
@@ -98,9 +110,8 @@ package struct DesignTradeOffs {
   /// The table rows for the chosen design and its main alternatives; empty if there are no
   /// alternatives.
   var candidates: [[String]] {
-    // The chosen design's score can omit missed requirements, so also take them from its verdict.
-    // The alternative designs have a score but no verdict.
-    let needs = (target.verdict?.rows ?? []).filter { $0.answer.status == .missed }.map(\.need.key)
+    // The chosen design's score can omit missed requirements, so also take them from its results.
+    let needs = ProposalSummary(target).keys(.notMet)
     func row(_ title: String, _ score: Score, _ verdict: String, also: [String] = []) -> [String] {
       let missed = unique(score.shortfalls.filter(\.isNotMet).map(\.requirement) + also).map(
         MarkdownText.code)

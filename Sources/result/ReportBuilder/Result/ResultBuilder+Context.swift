@@ -14,22 +14,8 @@ extension ResultBuilder {
   var context: ReportedContext {
     let paragraph = ContextParagraph(analysis: analysis)
     var context = ReportedContext()
-    guard proposal?.target.obstacles.isEmpty != false else {
-      context.summary = [paragraph.text]
-      return context
-    }
-    context.clients = SpecGaps(analysis: report.target?.source ?? analysis).clients
-    if let proposal {
-      let choices = proposal.target.choices
-      let problems = unique(choices.filter { !$0.isAboutFigures }.compactMap(\.problem))
-      context.hardParts = byzantineQuorums + DistinctTexts.merged(problems).prefix(limit(6))
-      context.implausibleSizes = choices.filter(\.isAboutFigures).compactMap(\.problem)
-      context.summary = BlueprintSections(proposal).context
-      if (context.summary + context.hardParts + context.implausibleSizes).isEmpty {
-        context.summary = [paragraph.short]
-      }
-      context.shortfalls = DesignTradeOffs(report, proposal).problems
-    } else if isFull {
+    context.clients = SpecGaps(analysis: analysis).clients
+    if isFull {
       context.summary = [paragraph.text]
     } else {
       context.summary = [[paragraph.short, bottleneck].compactMap(\.self).joined(separator: " ")]
@@ -47,14 +33,6 @@ extension ResultBuilder {
       budget.breaksAt ?? .infinity < Self.nearGrowth
     else { return nil }
     return BudgetSection(analysis: analysis, prose: prose).bottleneck(budget)
-  }
-
-  private var byzantineQuorums: [String] {
-    analysis.facts.graph.stores.filter(\.isLedger).map { store in
-      let count = store.nodes.voters.count
-      return
-        "A node may lie, and tolerating f such nodes takes 3f + 1. The \(count) validators of \(MarkdownText.code(store.name)) tolerate \((count - 1) / 3)."
-    }
   }
 }
 

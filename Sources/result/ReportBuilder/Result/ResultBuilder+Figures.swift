@@ -13,7 +13,7 @@ extension ResultBuilder {
   var figures: ReportedFigures {
     var figures = ReportedFigures()
     let rows = OperationRows(analysis: analysis, sourceMap: report.sourceMap).rows
-    figures.guarantees = rows.filter { proposal?.isUsers(operation: $0.name) != false }
+    figures.guarantees = rows
     figures.omittedGuarantees = analysis.operations.count - rows.count
     let budgets = BudgetSection(analysis: analysis, prose: prose)
     (figures.estimates, figures.budgets) = (numbers.table, budgets.table)
@@ -26,10 +26,10 @@ extension ResultBuilder {
     return figures
   }
 
-  var charts: ReportedCharts {
+  func charts(marking steps: [FindingSummary.Entry]) -> ReportedCharts {
     let groups = numbers.operationGroups
     return ReportedCharts(
-      topology: TopologyBuilder(report).layout,
+      topology: TopologyBuilder(report, marking: steps).layout,
       dataFlow: .dataFlow(of: analysis, marking: report.steps.major),
       lifecycles: LifecycleDiagram.all(in: analysis),
       latencies: groups.prefix(NumbersSections.operationGroupLimit).compactMap(latency),

@@ -10,13 +10,12 @@ import Verification
 extension ResultBuilder {
   var followUp: ReportedFollowUp {
     var next = ReportedFollowUp()
-    next.instruction = SpecGaps(analysis: report.target?.source ?? analysis).instruction
+    next.instruction = SpecGaps(analysis: analysis).instruction
     guard next.instruction == nil else { return next }
-    let open = (proposal?.target.choices ?? []).filter { $0.outline?.decisions.isEmpty == false }
-    (next.outlined, next.unsettled) = (unique(open.map(\.subject)), unsettled)
+    next.unsettled = unsettled
     next.unchecked = AnalysisScope(report).unchecked(limit: isFull ? .max : 5)
     next.coverage = isFull ? Coverage(analysis.verification).sentence : nil
-    next.questions = unique(proposal.map(confirmations) ?? questions)
+    next.questions = unique(questions)
     (next.drills, next.command) = (drills, command)
     return next
   }
@@ -24,7 +23,7 @@ extension ResultBuilder {
   /// The requirements that remain unverified after the plan. No step addresses them, because no
   /// finding accounts for them.
   private var unsettled: ReportedFollowUp.Unverified? {
-    guard !report.isProposal, case let open = PlanText(report).unsettled, let first = open.first
+    guard case let open = PlanText(report).unsettled, let first = open.first
     else { return nil }
     let known = Set(analysis.requirements.stated.filter { $0.status == .notShown }.map(\.path))
     // Explain only newly unverified requirements, because the requirements table explains the rest.
@@ -37,7 +36,7 @@ extension ResultBuilder {
 
   private var command: String? {
     guard let sections else { return nil }
-    if report.isProposal || !sections.target.stores.isEmpty || !sections.target.blueprints.isEmpty {
+    if !sections.target.stores.isEmpty || !sections.target.blueprints.isEmpty {
       return sections.command
     }
     guard steps.contains(where: { $0.patch != nil }) else { return nil }
@@ -99,38 +98,6 @@ extension ResultBuilder {
       : "What finishes or undoes the work of \(names(unique(operations))) after a crash between a call and a write? (`progress`)"
   }
 
-  /// Returns the proposal's assumptions for the user to confirm, most influential first.
-  private func confirmations(of proposal: TargetSections) -> [String] {
-    let blueprints = BlueprintSections(proposal)
-    let assumed = DistinctTexts.merged(proposal.assumptions).map {
-      "Confirm: \(English.lowercasingFirst($0))"
-    }
-    return [blueprints.examples].compactMap(\.self) + assumed + distances + blueprints.questions
-  }
-
-  /// What the estimates assume about the distances between locations.
-  private var distances: [String] {
-    let graph = analysis.facts.graph
-    let used = graph.operations.flatMap(\.clientRegions) + graph.stores.flatMap(\.allRegions)
-    let unknown = analysis.numbers.distances.first {
-      $0.origin == "assumed" && used.contains($0.between.0) && used.contains($0.between.1)
-    }
-    let named =
-      analysis.numbers.distances.isEmpty
-      ? []
-      : Distances.namedLocations(analysis.description, known: analysis.knowledge.regions).keys
-        .sorted()
-    let remedy = "Set `location` on the region, or an `rtt` under `links`."
-    return [
-      unknown.map {
-        "Confirm: the round trip between \(MarkdownText.code($0.between.0)) and \(MarkdownText.code($0.between.1)) is assumed to be \(latencyText($0.milliseconds / 1000)). \(remedy)"
-      },
-      named.isEmpty
-        ? nil
-        : "Confirm: the round trips of \(names(named, limit: 6)) are estimated from the place of that name. \(remedy)",
-    ].compactMap(\.self)
-  }
-
   // MARK: Drill
 
   /// Returns the failure drill that tests a step, and the template from which its text was made.
@@ -147,7 +114,7 @@ extension ResultBuilder {
   }
 
   /// The failure drills for the first steps, or else for the largest failure that must be survived.
-  private var drills: [String] {
+  var drills: [String] {
     let own = steps.filter { $0.severity >= .medium }.compactMap(drill).groups(by: \.form)
       .prefix(limit(1)).map { $0[0].text }
     guard own.isEmpty else { return own }
@@ -155,7 +122,6 @@ extension ResultBuilder {
     let levels = operations.compactMap { $0.plan.requirements.survive?.value.rawValue }
     let offline = analysis.operations.filter {
       $0.needs.isPartitionStated && $0.needs.partition == .continue
-        && proposal?.isUsers(operation: $0.subject.name) != false
     }
     return [
       ["region", "zone", "node"].first { levels.contains($0) }.map {

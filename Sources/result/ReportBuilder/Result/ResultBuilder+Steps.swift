@@ -11,15 +11,7 @@ import TextFormatting
 /// The plan: one ranked list of steps.
 extension ResultBuilder {
   var plan: ReportedPlan {
-    if let presented = report.presented {
-      return ResultBuilder(presented.value, detail: detail).plan
-    }
-    if let proposal {
-      guard proposal.target.obstacles.isEmpty else { return ReportedPlan(steps: []) }
-      var built = conflicts.map(\.decision) + BuildSteps(proposal).all
-      for index in built.indices { built[index].number = index + 1 }
-      return ReportedPlan(steps: built)
-    }
+
     var broken: [String: [[String]]] = [:]
     for requirement in analysis.requirements.stated {
       for finding in requirement.results.filter({ !$0.conclusion.holds }).compactMap(\.finding) {
@@ -85,16 +77,5 @@ extension ResultBuilder {
       : changesInterface
         ? "Clients will depend on the new responses, so offer them as a new API version. To go back, finish the open requests first."
         : directions.compactMap(\.rollback).first
-  }
-}
-
-extension ReportedConflict {
-  /// The step of a proposal in which the user chooses an option.
-  fileprivate var decision: ReportedStep {
-    var step = ReportedStep(
-      title: "Conflict: \(English.lowercasingFirst(title))",
-      actions: options.prefix(1).map { .init(instruction: $0.action) })
-    (step.choice, step.problem, step.subjects) = (letter, reason, subjects)
-    return step
   }
 }

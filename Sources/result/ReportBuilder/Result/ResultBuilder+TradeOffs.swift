@@ -1,29 +1,13 @@
 import Design
 import ReportModel
-import SystemGraph
 
-/// What the target design cannot guarantee, what it costs, and which designs lost.
+/// Which designs lost against the target design, and how far it scales.
 extension ResultBuilder {
   var tradeOffs: ReportedTradeOffs {
     var tradeOffs = ReportedTradeOffs()
-    (tradeOffs.limits, tradeOffs.hasStores) = (limits, !analysis.description.stores.isEmpty)
-    guard let proposal else { return tradeOffs }
-    tradeOffs.blueprints = BlueprintSections(proposal).tradeOffs
-    // Show the cost breakdown only in a full report, or if the spec sets a budget.
-    let hasBudget = proposal.target.source.description.constraints?.value.budget != nil
-    guard isFull || hasBudget, let priced = proposal.priced else { return tradeOffs }
-    let design = DesignTradeOffs(report, priced)
-    (tradeOffs.costs, tradeOffs.costMethod) = design.costs
-    tradeOffs.exampleDeployment = proposal.target.isVendorFree ? priced.deployment : nil
-    if isFull { tradeOffs.candidates = design.candidates }
+    tradeOffs.limits = sections.map { rejected($0) + $0.revisit } ?? []
+    tradeOffs.hasStores = !analysis.description.stores.isEmpty
     return tradeOffs
-  }
-
-  private var limits: [String] {
-    guard let sections else { return [] }
-    guard report.isProposal else { return rejected(sections) + sections.revisit }
-    let isNear = sections.target.growth?.breaksAt ?? .infinity <= Self.nearGrowth
-    return DesignTradeOffs(report, sections).risks + (isFull || isNear ? sections.revisit : [])
   }
 
   /// The rejected designs. Those rejected for their price are listed only if the report shows

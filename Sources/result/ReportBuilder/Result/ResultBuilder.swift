@@ -6,28 +6,28 @@ import Parallel
 import ReportModel
 import SystemGraph
 
-extension Report {
-  /// Turns the analysis, its plan and its target into the plain values that all renderers use.
-  ///
+extension ResultBuilder {
   /// - Parameter triage: The comparison of the findings with a baseline, if there is one.
-  package func result(_ detail: ReportResult.Detail = .data, triage: Triage? = nil) -> ReportResult
-  {
-    let builder = ResultBuilder(self, detail: detail)
+  func result(triage: Triage?) -> ReportResult {
+    let builder = self
     let system = ReportedSystem(
       name: analysis.description.system.value.name.value, file: analysis.facts.file,
-      sourceName: sourceName, hasSpec: hasSpec, isProposal: isProposal, date: analysis.options.today
+      sourceName: report.sourceName, hasSpec: report.hasSpec, date: analysis.options.today
     )
     return ReportResult(
       system: system, detail: detail, knowledge: analysis.knowledge,
-      isCompared: triage?.isCompared == true, counts: counts, verdict: Once { builder.verdict },
-      requirements: Once { RequirementTable(builder.report).reported },
+      isCompared: triage?.isCompared == true, counts: report.counts,
+      verdict: Once { builder.verdict },
+      requirements: Once { RequirementTable(builder.analysis).reported },
       conflicts: Once { builder.conflicts }, context: Once { builder.context },
       approach: Once { builder.approach }, recommendation: Once { builder.recommendation },
       plan: Once { builder.plan }, target: Once { builder.target },
       tradeOffs: Once { builder.tradeOffs },
-      failures: Once { FailureRows(builder.report, isFull: builder.isFull).reported },
-      figures: Once { builder.figures }, charts: Once { builder.charts },
-      evidence: ReportedEvidence(evidence, file: sourceName), followUp: Once { builder.followUp },
+      failures: Once { FailureRows(builder.analysis, isFull: builder.isFull).reported },
+      figures: Once { builder.figures },
+      charts: Once { builder.charts(marking: builder.report.steps.major) },
+      evidence: ReportedEvidence(report.evidence, file: report.sourceName),
+      followUp: Once { builder.followUp },
       findings: Once { builder.findings(triage) },
       problems: Once { builder.problems.value.map(\.step) },
       briefProblems: Once { builder.briefProblems.value.map(\.step) },
@@ -52,7 +52,8 @@ final class ResultBuilder: Sendable {
   /// With more steps than this, the default report shortens every step.
   private static let explainedSteps = 5
 
-  init(_ report: Report, detail: ReportResult.Detail) {
+  /// - Parameter fixesFindings: Whether the steps are those that fix the findings.
+  init(_ report: Report, detail: ReportResult.Detail, fixesFindings: Bool) {
     (self.report, self.detail) = (report, detail)
     let limit = ReportResult.rowLimit
     // Do not limit the number of problems for a scan of deployment files, because a scan's report
@@ -63,7 +64,7 @@ final class ResultBuilder: Sendable {
     lazyProse = Once { Prose(report.analysis) }
     lazySections = Once { TargetSections(report) }
     lazySteps = Once {
-      guard !report.isProposal else { return [] }
+      guard fixesFindings else { return [] }
       let count = report.steps.major.count
       return switch detail {
       case .full: problems.value
@@ -82,12 +83,10 @@ final class ResultBuilder: Sendable {
   var isBrief: Bool {
     [.short, .folded].contains(detail) && report.steps.major.count > Self.explainedSteps
   }
-  /// The steps that fix findings, in order; empty for a proposal, which uses `BuildSteps`.
+  /// The steps that fix findings, in order.
   var steps: [PresentedFinding] { lazySteps.value }
   /// The texts about the target design; `nil` if the spec is too large for one.
   var sections: TargetSections? { lazySections.value }
-  /// The texts about a design for a system that has no architecture yet.
-  var proposal: TargetSections? { report.isProposal ? sections : nil }
 
   func limit(_ count: Int) -> Int { detail.limit(count) }
 
@@ -96,24 +95,15 @@ final class ResultBuilder: Sendable {
   }
 
   var verdict: ReportedVerdict {
-    let headline = Once { self.proposal?.headline ?? FindingSummary.headline(of: self.report) }
+    let headline = Once { FindingSummary.headline(of: self.report) }
     let status: ReportedVerdict.Status =
-      if report.isProposal {
-        switch report.target?.verdict?.status {
-        case .complete: .complete
-        case .open: .open
-        case .incomplete: .incomplete
-        case .fallsShort, nil: .fallsShort
-        }
-      } else {
-        switch report.verdict.status {
-        case .notReady: .notReady
-        case .incomplete: .incomplete
-        case .toVerify: .toVerify
-        case .atRisk: .atRisk
-        case .nothingSerious: .nothingSerious
-        case .nothingFound: .nothingFound
-        }
+      switch report.verdict.status {
+      case .notReady: .notReady
+      case .incomplete: .incomplete
+      case .toVerify: .toVerify
+      case .atRisk: .atRisk
+      case .nothingSerious: .nothingSerious
+      case .nothingFound: .nothingFound
       }
     return ReportedVerdict(status: status, headline: headline)
   }

@@ -5,7 +5,7 @@ import ReportModel
 
 extension ReviewContent.FailureModes {
   init(_ builder: ReviewBuilder, survival: ReviewContent.Survival?) {
-    let all = FailureRows(builder.report, isFull: true).rows.map(Self.row) + Self.ofSteps(builder)
+    let all = FailureRows(builder.analysis, isFull: true).rows.map(Self.row) + Self.ofSteps(builder)
     let rows = Array(all.sorted { $0.priority > $1.priority }.prefix(ReviewBuilder.rowLimit))
     let further = ReviewContent.omissionNote(all.count, shown: rows.count, "failure mode")
     let safe = (survival?.columns ?? []).enumerated().filter { index, _ in

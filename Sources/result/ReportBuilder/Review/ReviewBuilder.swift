@@ -149,7 +149,7 @@ final class ReviewBuilder {
   }
 
   var survival: ReviewContent.Survival? {
-    let matrix = FailureRows(report, isFull: true).matrix(limit: Self.rowLimit)
+    let matrix = FailureRows(analysis, isFull: true).matrix(limit: Self.rowLimit)
     guard !matrix.columns.isEmpty else { return nil }
     return .init(
       columns: matrix.columns,

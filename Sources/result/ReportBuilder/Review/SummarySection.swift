@@ -21,10 +21,10 @@ struct SummarySection {
     guard proposal.target.obstacles.isEmpty else { return [] }
     let shortfalls = DesignTradeOffs(builder.report, proposal).shortfalls.count
     let assumptions = proposal.assumptions.count
-    let verdict = proposal.target.verdict
-    let (outlined, undesigned) = (verdict?.undecided ?? [], verdict?.count(.notDesigned) ?? 0)
+    let summary = ProposalSummary(proposal.target)
+    let (outlined, undesigned) = (summary.undecided, summary.keys(.notShown).count)
     return [
-      verdict?.undecidedChecks ?? 0 == 0
+      summary.verdict.undecidedChecks == 0
         ? nil : "Complete the analysis: `dsdesign verify` on the target spec names each limit.",
       outlined.isEmpty
         ? nil
@@ -35,7 +35,7 @@ struct SummarySection {
       shortfalls == 0
         ? nil
         : "Have a named owner accept \(shortfalls == 1 ? "the" : "each") shortfall, or change the requirement behind it.",
-      verdict?.status == .complete
+      summary.verdict.isClear
         ? nil
         : "Complete the spec that `dsdesign design` prints, and review that spec.",
       assumptions == 0
@@ -61,6 +61,8 @@ struct SummarySection {
     }
     let unshown = builder.report.verdict.undecided.map { MarkdownText.code($0.name) }.uniqued(
       on: \.self)
+    let outlined = analysis.outlines.all.map { MarkdownText.code($0.subject.name) }.uniqued(
+      on: \.self)
     let hasMore = builder.numbering.entries.dropFirst(steps.count).contains {
       $0.severity >= .medium
     }
@@ -73,6 +75,9 @@ struct SummarySection {
       unshown.isEmpty
         ? nil
         : "Complete the spec for \(Phrasing.joined(unshown)), or accept that it is not verified.",
+      outlined.isEmpty
+        ? nil
+        : "Write the protocol of \(Phrasing.joined(outlined)) in the spec, in place of its `outline`.",
       condition("Schedule %.") { !blocks($0) },
       hasMore ? "Do the same for the further problems in the JSON report." : nil,
     ].compactMap(\.self)

@@ -9,3 +9,7 @@ extension TargetDesign.Choice {
     ((outline?.premise ?? []) + steps + (outline?.rules ?? [])).joined(separator: " ")
   }
 }
+
+extension SettledSpec.ResolvedConflict {
+  package var editsText: String { ResolutionText.list(edits) }
+}

@@ -13,10 +13,10 @@ struct OperationDesign {
   private let operation: OperationAnalysis
   private let behavior: OperationBehavior
 
-  init(_ analysis: Analysis, at index: Int, in proposal: TargetDesign? = nil) {
+  init(_ analysis: Analysis, at index: Int) {
     node = analysis.facts.graph.operations[index]
     operation = analysis.operations[index]
-    behavior = OperationBehavior(analysis, at: index, in: proposal)
+    behavior = OperationBehavior(analysis, at: index)
   }
 
   var name: String { node.name }
@@ -101,7 +101,8 @@ struct OperationDesign {
     var patterns: [String: [String]] = [:]
     // Outlined operations are atomic only per step, because their calls are outside their
     // transactions.
-    var outlined = target.choices.outlinedOperations
+    let choices = target.choices + (target.isProposal ? [] : target.score.outlines)
+    var outlined = choices.outlinedOperations
     for operation in analysis.facts.graph.operations {
       guard let design = target.blueprints.owning(operation.name) else { continue }
       patterns[operation.name] =
@@ -109,14 +110,14 @@ struct OperationDesign {
         ? ["outline"] : design.entry(in: design.text.operations, for: operation.name).map { [$0] }
       if !operation.effects.isEmpty { outlined.append(operation.name) }
     }
-    for choice in target.choices
+    for choice in choices
     where choice.page != nil && choice.outline?.isWhole != false && !Approach.decides(choice) {
       let title =
         English.lowercasingFirst(choice.title) + (choice.outline == nil ? "" : " (outline)")
       for name in choice.operations { patterns[name, default: []].append(title) }
     }
     let rows = own.prefix(10 * limit).map { index -> OperationTable.Row in
-      let design = OperationDesign(analysis, at: index, in: target)
+      let design = OperationDesign(analysis, at: index)
       // Show updates of derived data as eventually consistent, whatever their store guarantees.
       let isCopying = target.isProposal && design.isCopying
       let model: String? =

@@ -10,7 +10,7 @@ import Verification
 
 /// The Markdown texts that describe a target design. All output formats share them.
 package struct TargetSections: Sendable {
-  package private(set) var target: TargetDesign
+  package let target: TargetDesign
   /// The name of the spec that the target was designed from.
   let source: String
   /// The fingerprints of the findings that the report lists.
@@ -22,15 +22,19 @@ package struct TargetSections: Sendable {
   /// The plan's steps as a numbered list; empty if the target design is not based on the plan.
   package let plan: Once<String>
 
-  package init?(_ report: Report) {
-    guard let target = report.target else { return nil }
+  package init?(_ report: Report) { self.init(report, report.target) }
+
+  /// The texts for the report's design with a product for each store.
+  package init?(deploying report: Report) { self.init(report, report.deployment) }
+
+  private init?(_ report: Report, _ target: TargetDesign?) {
+    guard let target else { return nil }
     self.target = target
     source = report.sourceName
     status = report.verdict.status
     blueprintShortfalls = report.blueprintShortfalls
     approach = Once {
-      target.isProposal && !report.describesTarget
-        ? ApproachText(target.approach, of: target.analysis) : report.approach
+      target.isProposal ? ApproachText(target.approach, of: target.analysis) : report.approach
     }
     plan = Once { target.followsPlan ? PlanText(report).outline : "" }
     listed = Set(report.analysis.findings.map(\.fingerprint))
@@ -44,19 +48,7 @@ package struct TargetSections: Sendable {
     source.hasPrefix("<") ? "SPEC" : paths.map(Shell.quoted).joined(separator: " ")
   }
 
-  /// Whether the user's spec has the operation, as opposed to the design having added it.
-  func isUsers(operation name: String) -> Bool { target.source.description.operations[name] != nil }
-
-  /// The texts for this design with concrete products in place of vendor-free stores; `nil` if none
-  /// fit.
-  var priced: TargetSections? {
-    guard target.isVendorFree else { return self }
-    return target.withProducts.map { design in
-      var sections = self
-      sections.target = design
-      return sections
-    }
-  }
+  var isImpossible: Bool { target.isProposal && !target.obstacles.isEmpty }
 
   /// The first sentences of a report on a system that has no architecture yet.
   package var headline: Headline {
@@ -68,13 +60,7 @@ package struct TargetSections: Sendable {
       return Headline(
         system: name, conclusion: "dsdesign has no design for this spec", reasons: target.obstacles)
     }
-    let open =
-      target.verdict.map {
-        VerdictText($0).sentences(
-          conflicts: target.choicesOfRequirements.dropFirst(target.settled?.resolutions.count ?? 0)
-            .count)
-      }
-      ?? []
+    let open = ProposalSummary(target).sentences
     let stance = approach.value.stance.map { " (\($0))" } ?? ""
     let products =
       target.noProductReason.map {
@@ -94,10 +80,11 @@ package struct TargetSections: Sendable {
   }
 
   private var condition: String? {
-    target.settled.map {
-      $0.resolutions.count == 1
-        ? "Your requirements conflict, and this design takes the option that is recommended below."
-        : "Your requirements have \($0.resolutions.count) conflicts, and this design takes the options that are recommended below."
+    switch target.resolutions.count {
+    case 0: nil
+    case 1: "Your requirements conflict, and this design takes the recommended option."
+    case let count:
+      "Your requirements have \(count) conflicts, and this design takes the recommended options."
     }
   }
 
@@ -165,7 +152,7 @@ package struct TargetSections: Sendable {
 
   /// The design in a sentence or two.
   package var summary: String {
-    guard target.obstacles.isEmpty || !target.isProposal else {
+    guard !isImpossible else {
       return
         "Change the requirement or constraint that is named above, or declare the stores yourself."
     }
@@ -250,7 +237,7 @@ package struct TargetSections: Sendable {
 
   /// What the design gives up, and why.
   package var relaxations: [String] {
-    if let verdict = target.verdict { return VerdictText(verdict).shortfalls }
+    if target.isProposal, !isImpossible { return ProposalSummary(target).shortfalls }
     return shortfalls.groups { $0.requirement }.map { alike in
       let worst = alike.max { $0.size < $1.size }!
       let same = alike.filter { $0.reason == worst.reason }.map(\.subject).filter { !$0.isEmpty }
@@ -303,7 +290,7 @@ package struct TargetSections: Sendable {
 
   /// A paragraph on how far the load can grow before the design must change.
   package var revisit: [String] {
-    guard let growth = target.growth, target.declined.isEmpty else { return [] }
+    guard let growth = target.growth else { return [] }
     let holds =
       "No planning figure calls for other products or patterns at up to \(countText(growth.holdsAt)) times the stated rates and sizes."
     guard let factor = growth.breaksAt else { return ["**More load takes more nodes.** \(holds)"] }
@@ -330,12 +317,12 @@ package struct TargetSections: Sendable {
   /// The sentence that says how to get the target spec, or `nil` if it is the spec itself.
   package var command: String? {
     guard target.isChanged else { return nil }
-    if target.settled?.resolutions.contains(where: { !$0.edits.isEmpty }) == true {
+    if !target.resolutions.isEmpty {
       return
         "Make the edits of the options that you choose. Then run \(MarkdownText.code("dsdesign design \(fileName)")) to get the target spec of this design."
     }
     return
-      "\(MarkdownText.code("dsdesign design \(fileName)")) prints the target spec\(target.withProducts == nil ? "" : " with a product for each store"). Add `--format sql` for the schema and \(target.blueprints.isEmpty ? "the condition of each write" : "every procedure")."
+      "\(MarkdownText.code("dsdesign design \(fileName)")) prints the target spec\(target.isVendorFree && target.noProductReason == nil ? " with a product for each store" : ""). Add `--format sql` for the schema and \(target.blueprints.isEmpty ? "the condition of each write" : "every procedure")."
       + (target.keepsLayout ? "" : " It cannot keep the aliases, comments and layout of your file.")
   }
 }

@@ -11,13 +11,12 @@ struct HardCaseLaws {
   private func proposal(_ body: String) throws -> (target: TargetDesign, conflicts: [String]) {
     let sample = try Sample("dsdesign: 1\nsystem: {name: Example, stage: greenfield}\n\(body)\n")
     let target = try #require(Report(sample.result.analysis).describingTarget().target)
-    let verdict = try #require(target.verdict, "\(body)")
-    #expect(target.noProductReason == nil, "\(body)")
     #expect(
-      verdict.rows.filter { $0.answer.status == .missed && !$0.isRelaxed }.map(\.answer.how) == [],
-      "\(body)")
-    #expect(verdict.findings.filter { $0.rule.severity >= .high }.map(\.shortName) == [], "\(body)")
-    return (target, target.settled?.resolutions.map { $0.findings[0].rule.id } ?? [])
+      target.obstacles == [] && Designer.deployment(of: target).noProductReason == nil, "\(body)")
+    #expect(!Verdict(target.analysis).fallsShort, "\(body)")
+    #expect(
+      target.openFindings.filter { $0.rule.severity >= .high }.map(\.shortName) == [], "\(body)")
+    return (target, target.resolutions.map { $0.findings[0].rule.id })
   }
 
   @Test(arguments: runsFullTests ? Array(2...8) : [3, 5], [1, 2])
@@ -58,7 +57,7 @@ struct HardCaseLaws {
         operations:
           spend: {from: [us, eu], rate: 9/s, writes: {funds: {update: decrement}}, requirements: {consistency: linearizable, \(stance)}}
         """)
-      let relaxed = target.verdict?.rows.filter(\.isRelaxed).map(\.need.key) ?? []
+      let relaxed = target.relaxed.map(\.result.key)
       #expect(
         Set(relaxed) == Set(["on_partition", "latency"].filter(stance.contains)), "\(conflicts)")
       #expect(
@@ -107,6 +106,9 @@ struct HardCaseLaws {
     #expect(
       report.contains("**Recommended:** Respond with `pending`")
         && !report.contains("**not met**"))
-    #expect(try sample.result.design().relaxed.joined().contains("latency"))
+    let target = try Sample(sample.result.design().files[0]).spec[at: "operations"][at: "order"]
+    #expect(target[at: "outline"].words.contains("respond-pending"))
+    #expect(
+      target[at: "requirements"] == sample.spec[at: "operations"][at: "order"][at: "requirements"])
   }
 }

@@ -1,5 +1,6 @@
 import DSDesignKit
 import Design
+import Diagnostics
 import GeneratedSpecs
 import JSONDocument
 import JSONReports
@@ -13,83 +14,145 @@ struct ProposalLaws {
   private struct Proposal {
     let given: Sample
     let design: TargetDesign
+    /// The spec that the designer wrote, parsed again.
     let target: Sample
     let json: JSONValue
     let markdown: String
   }
 
-  private static let seeds = 0..<scaled(80, quick: 8)
+  private static let seeds = 0..<scaled(240, quick: 16)
   private static let designs = seeds.map { seed in
     SharedFixture {
-      let generate = seed % 4 == 0 ? RequirementsGenerator.spec : WorkflowGenerator.spec
-      let sample = try Sample(generate(seed))
-      let report = Report(sample.result.analysis).describingTarget()
-      let design = try #require(report.target)
+      let spec =
+        switch seed % 4 {
+        case 0: RequirementsGenerator.spec(seed: seed)
+        case 1: WorkflowGenerator.spec(seed: seed)
+        default: TextbookProblem(seed * 7919 % TextbookProblem.count).spec
+        }
+      let sample = try Sample(spec)
+      let (design, json) = (try #require(sample.result.presented.target), sample.report)
+      let text = json[at: "proposal"][at: "files"].list.map { $0[at: "text"].word }.joined()
       return Proposal(
-        given: sample, design: design, target: try Sample(design.files[0]),
-        json: JSONReport(report.result(), withFixes: false).value,
-        markdown: try proposal(of: sample))
+        given: sample, design: design,
+        target: try Sample(SourceFile(name: Designer.fileName, text: text)), json: json,
+        markdown: try markdown(of: sample))
     }
   }
 
-  @Test(arguments: seeds) func `analyze, diff and design on a target agree with its proposal`(
+  /// The statuses of an ordinary report that each status of a proposal stands for.
+  private static let statuses = [
+    "complete": ["no-problem-found", "no-serious-problem-reported"], "incomplete": ["incomplete"],
+    "open": ["incomplete", "needs-verification", "at-risk"],
+    "falls-short": ["not-ready", "at-risk", "incomplete", "needs-verification"],
+  ]
+
+  @Test(arguments: seeds) func `a proposal's JSON is that of the spec that it proposes`(seed: Int)
+    throws
+  {
+    let proposal = try Self.designs[seed].get()
+    let (own, other, text) = (proposal.json, proposal.target.report, proposal.target.text)
+    let relaxed = own[at: "requirements"].list.prefix(proposal.design.relaxed.count)
+    #expect(relaxed.allSatisfy { $0[at: "result"] == "not-met" })
+    #expect(
+      own[at: "requirements"].list.dropFirst(relaxed.count) == other[at: "requirements"].list[...],
+      "\(text)")
+    if relaxed.isEmpty {
+      let status = own[at: "verdict"][at: "status"].word
+      #expect(
+        Self.statuses[status]?.contains(other[at: "verdict"][at: "status"].word) == true, "\(text)")
+      #expect(own[at: "verdict"][at: "approved"] == other[at: "verdict"][at: "approved"])
+    } else {
+      #expect(own[at: "verdict"] == ["status": "falls-short", "approved": false])
+    }
+    for key in [
+      "operations", "stores", "numbers", "budgets", "first_bottleneck", "verification",
+      "assumptions",
+    ] {
+      #expect(
+        own[at: key].withoutLocations == other[at: key].withoutLocations, "\(key) of\n\(text)")
+    }
+    #expect(
+      own[at: "proposal"][at: "findings"].list.map { $0[at: "fingerprint"].word }
+        == proposal.target.result.findings.map(\.fingerprint))
+    #expect(
+      own[at: "findings"].list.map { $0[at: "fingerprint"].word }
+        == proposal.given.result.findings.map(\.fingerprint))
+  }
+
+  @Test(arguments: seeds) func `a proposal's tables are those of the spec that it proposes`(
     seed: Int
   ) throws {
     let proposal = try Self.designs[seed].get()
-    let (design, target) = (proposal.design, proposal.target)
-    #expect(target.result.warnings.isEmpty, "\(target.text)")
-    // A proposal shows a missed requirement only as a result. The target's report adds a finding.
-    let proposed = design.analysis.findings.map(\.fingerprint)
-    let findings = target.result.findings.filter {
-      $0.rule.reports.isEmpty || proposed.contains($0.fingerprint)
+    let (own, other) = (proposal.markdown, try markdown(of: proposal.target))
+    let results = rows(of: "requirement", in: own)
+    let relaxed = results.prefix {
+      $0.dropFirst() == [
+        "**not met**", "It conflicts with another requirement, so this design relaxes it.",
+      ]
     }
-    #expect(findings.map(\.fingerprint) == proposed)
+    #expect(relaxed.isEmpty == proposal.design.relaxed.isEmpty)
     #expect(
-      target.result.analysis.requirements.stated.map(\.status)
-        == design.analysis.requirements.stated.map(\.status))
-    #expect(try target.result.design().files.map(\.bytes) == design.files.map(\.bytes))
-    #expect(Score(target.result.analysis).cost.total == design.score.cost.total)
+      results.dropFirst(relaxed.count) == rows(of: "requirement", in: other)[...],
+      "\(proposal.target.text)")
+    #expect(
+      rows(of: "failure", in: own) == rows(of: "failure", in: other), "\(proposal.target.text)")
+    for row in proposal.json[at: "requirements"].list where row[at: "basis"].exists {
+      let reason = row[at: "reason"].word
+      #expect(
+        results.contains { reason.hasPrefix($0[2].replacing("`", with: "")) },
+        "\(reason) is not in\n\(own)")
+    }
+  }
+
+  /// The first three cells of each row of the table with this first heading.
+  private func rows(of heading: String, in markdown: String) -> [[String]] {
+    markdown.split(separator: "\n", omittingEmptySubsequences: false).drop {
+      !$0.hasPrefix("| \(heading) |")
+    }
+    .prefix { $0.hasPrefix("|") }.dropFirst(2).flatMap { line in
+      let cells = line.dropFirst(2).dropLast(2).split(separator: " | ").prefix(3).map(String.init)
+      // Requirements with the same result share a row, unless a further column tells them apart.
+      return cells[0].split(separator: "; ").map { [String($0)] + cells.dropFirst() }
+    }
+  }
+
+  @Test(arguments: seeds)
+  func `the proposed spec has no warning, and designing it again changes nothing`(seed: Int) throws
+  {
+    let proposal = try Self.designs[seed].get()
+    let target = proposal.target
+    #expect(target.result.warnings.isEmpty, "\(target.text)")
+    #expect(try target.result.design().files.map(\.bytes) == [target.file.bytes], "\(target.text)")
+    #expect(Score(target.result.analysis).cost.total == proposal.design.score.cost.total)
   }
 
   @Test(arguments: seeds) func `the headline, the table and the JSON have one verdict`(seed: Int)
     throws
   {
     let proposal = try Self.designs[seed].get()
-    let json = proposal.json[at: "target"]
-    let (report, needs) = (proposal.markdown, json[at: "needs"].list)
-    let missed = needs.count { $0[at: "status"].word == "missed" }
-    #expect(report.contains(/\*\*It does not meet `|it relaxes `/) == (missed > 0))
+    let (report, json) = (proposal.markdown, proposal.json)
+    let isMissed = json[at: "requirements"].list.contains { $0[at: "result"] == "not-met" }
+    #expect(report.contains(/\*\*It does not meet `|it relaxes `/) == isMissed)
     #expect(
       report.contains(/\| \*\*not met\*\* \| (?!It conflicts with)/)
         == report.contains("**It does not meet `"))
-    let isOutlined = !json[at: "verdict"][at: "outlined"].list.isEmpty
-    #expect(report.contains(/only an outline\.|is an outline, which/) == isOutlined)
+    #expect(
+      report.contains(/only an outline\.|is an outline, which/)
+        == proposal.target.text.contains("outline: "))
+    #expect(
+      !report.contains("It meets every requirement.") || json[at: "verdict"][at: "approved"] == true
+    )
     #expect(
       report.contains("No product in the catalog") == (proposal.design.noProductReason != nil))
   }
 
-  @Test(arguments: seeds) func `the report lists every serious finding that no outline covers`(
-    seed: Int
-  )
-    throws
-  {
+  @Test(arguments: seeds) func `the report lists every serious finding`(seed: Int) throws {
     let proposal = try Self.designs[seed].get()
-    let (design, target, report) = (proposal.design, proposal.target, proposal.markdown)
-    let serious = target.result.findings.filter {
-      $0.rule.severity >= .high && !design.choices.cover($0)
-    }
-    let missed = report.split(separator: "\n").filter { $0.contains("| **not met** |") }
-    for finding in serious where !report.contains("`\(finding.rule.id)`") {
-      // A conflict stands for the findings that it explains, and a result for the one that restates it.
-      let isConflict =
-        (target.result.analysis.conflict(explaining: finding) ?? finding).choice != nil
-      let isResult = finding.rule.reports.contains { kind in
-        missed.contains { $0.contains("`\(kind.rawValue)") }
-      }
-      #expect(isConflict || isResult, "\(finding.rule.id) in\n\(report)")
-    }
-    #expect(
-      serious.isEmpty || report.contains(/open problem|\*\*It does not meet `/))
+    let (serious, report) = (
+      proposal.target.result.findings.filter { $0.rule.severity >= .high }, proposal.markdown
+    )
+    #expect(serious.map(\.rule.id).filter { !report.contains("`\($0)`") } == [], "\(report)")
+    #expect(serious.isEmpty || report.contains(/open problem|\*\*It does not meet `/))
   }
 
   @Test(arguments: seeds) func `every decision in JSON is that of the target`(seed: Int) throws {
@@ -112,7 +175,9 @@ struct ProposalLaws {
       #expect(option == outlined?.option.id ?? inSpec, "\(topic)@\(subject) in\n\(target.text)")
       #expect(option == chosen ?? option, "\(topic)@\(subject) in\n\(given.text)")
     }
-    #expect(report[at: "target"][at: "files"].list.map { $0[at: "text"].word } == [target.text])
+    #expect(
+      report[at: "target"][at: "files"].list.map { Array($0[at: "text"].word.utf8) }
+        == (try given.result.design().files.map(\.bytes)))
   }
 
   @Test func `equal stores get equal fixes, even behind stores that have none`() throws {
@@ -139,10 +204,24 @@ struct ProposalLaws {
 }
 
 /// The default report, without simulations.
-func proposal(on text: String) throws -> String { try proposal(of: Sample(text)) }
+func proposal(on text: String) throws -> String { try markdown(of: Sample(text)) }
 
-private func proposal(of sample: Sample) throws -> String {
+private func markdown(of sample: Sample) throws -> String {
   var options = ReportOptions()
   options.evidence = .none
   return try sample.result.report(options: options)
+}
+
+extension JSONValue {
+  /// The value without source locations, which a proposal maps to the user's spec.
+  fileprivate var withoutLocations: JSONValue {
+    switch self {
+    case .array(let items): .array(items.map(\.withoutLocations))
+    case .object:
+      .object(
+        JSONObject(
+          entries.filter { $0.key != "location" }.map { ($0.key, $0.value.withoutLocations) }))
+    default: self
+    }
+  }
 }

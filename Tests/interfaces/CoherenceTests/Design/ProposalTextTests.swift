@@ -14,7 +14,7 @@ struct ProposalTextTests {
   }
 
   private func design(_ text: String) throws -> TargetDesign {
-    try #require(Designer.target(of: Sample(text).result.analysis))
+    Designer.deployment(of: try #require(Designer.target(of: Sample(text).result.analysis)))
   }
 
   @Test(arguments: [("postgresql", false), ("postgersql", true)])
@@ -95,7 +95,7 @@ struct ProposalTextTests {
         data: {notes: {class: content}}
         operations: {ask: {reads: [notes], rate: 1/s\(isCalled ? ", calls: [model]" : "")}}
         """))
-    #expect(report.contains("| `residency: [eu]` | met |") == !isCalled)
+    #expect(report.contains("| `residency: eu` | met |") == !isCalled)
   }
 
   @Test(arguments: [("1k", false), ("1B", true)])

@@ -29,7 +29,8 @@ import Testing
     let report = try Sample.report(Self.store(", failover: {mode: automatic}"))
     let rows = Review(report.result(.short)).failureModes.rows
     #expect(
-      Set(rows.map(\.failure)).isSuperset(of: FailureRows(report, isFull: true).rows.map(\.failure))
+      Set(rows.map(\.failure)).isSuperset(
+        of: FailureRows(report.analysis, isFull: true).rows.map(\.failure))
     )
     let node = try #require(rows.first { $0.failure.hasPrefix("a node of `db`") })
     #expect(node.severity == 5 && node.effect.contains("loses"))

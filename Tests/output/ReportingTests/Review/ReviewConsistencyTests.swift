@@ -18,7 +18,8 @@ import Testing
       review.failureModes.rows.flatMap {
         $0.mitigation.split(whereSeparator: { ", ".contains($0) }).map(String.init)
       })
-    let numbering = ReviewBuilder(ResultBuilder(report, detail: .short)).numbering
+    let numbering = ReviewBuilder(ResultBuilder(report, detail: .short, fixesFindings: true))
+      .numbering
     for group in numbering.findings
     where group.rule.severity >= .high
       && report.analysis.knowledge.category(of: group.rule)?.harm != .noFailure

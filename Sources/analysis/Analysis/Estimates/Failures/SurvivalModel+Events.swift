@@ -63,7 +63,8 @@ extension SurvivalModel {
     }
     var events: [Event] = []
     var firsts: [Group: Int] = [:]
-    for (index, member) in members.enumerated() where !devices.contains(member.place.region) {
+    for (index, member) in members.enumerated() where !singleMachines.contains(member.place.region)
+    {
       let shape = stores[member.component]?.shape
       if shape?.nodes[member.node].spansZones == true { continue }
       let group = Group(component: member.component, place: member.place, role: role(member))
@@ -153,5 +154,24 @@ extension Graph {
   var devices: Set<String> {
     let regions = description.topology?.value.regions.entries ?? []
     return Set(regions.filter { $0.value.kind?.value == .device }.map(\.name))
+  }
+
+  /// The locations that fail together with their clients: the devices, and the sites without zones
+  /// that keep their rows in embedded stores. `survive: node` says that a site is not one machine.
+  var singleMachines: Set<String> {
+    let regions = description.topology?.value.regions.entries ?? []
+    let sites = regions.filter { $0.value.kind?.value == .site && $0.value.zoneNames.isEmpty }
+    return devices.union(
+      sites.map(\.name).filter { site in
+        let local = stores.filter { $0.allRegions.contains(site) }
+        return !local.isEmpty
+          && local.allSatisfy { store in
+            store.value.per != nil && (store.product == nil || store.provided.has(.embedded))
+              && store.allPlaces.count { $0.region == site } == 1
+              && (store.readers + store.writers).allSatisfy {
+                $0.plan.requirements.survive?.value != .node
+              }
+          }
+      })
   }
 }

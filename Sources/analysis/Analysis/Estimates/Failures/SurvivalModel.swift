@@ -16,6 +16,8 @@ final class SurvivalModel {
   /// The regions that represent end-user devices. Losing a device does not count as an outage,
   /// because its only client is lost with it.
   let devices: Set<String>
+  /// The devices, and the sites that stop with their one machine in the same way.
+  let singleMachines: Set<String>
 
   /// A single node of a component. Each node can fail.
   struct Member {
@@ -174,9 +176,9 @@ final class SurvivalModel {
   init(
     route: Route, shapes: [ComponentShape], names: [String],
     sharedFate: [(of: String, places: [Place])], assumed: AssumedValues, distances: Distances,
-    faulty: [(Place, Place)] = [], devices: Set<String> = []
+    faulty: [(Place, Place)] = [], devices: Set<String> = [], singleMachines: Set<String> = []
   ) {
-    self.devices = devices
+    (self.devices, self.singleMachines) = (devices, singleMachines)
     self.route = route
     self.shapes = shapes
     self.names = names

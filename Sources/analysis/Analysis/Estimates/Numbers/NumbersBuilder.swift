@@ -122,7 +122,8 @@ struct NumbersBuilder {
   func survival(of route: Route, _ shapes: [ComponentShape], names: [String]) -> SurvivalModel {
     SurvivalModel(
       route: route, shapes: shapes, names: names, sharedFate: sharedFate, assumed: assumed,
-      distances: graph.distances, faulty: faultyLinks, devices: graph.devices)
+      distances: graph.distances, faulty: faultyLinks, devices: graph.devices,
+      singleMachines: graph.singleMachines)
   }
 
   private var sharedFate: [(of: String, places: [Place])] {

@@ -23,7 +23,7 @@ extension RequirementCheck {
             {
               return rejecting
             }
-            return worst([rejecting, divergence(of: write, by: user)])
+            return worst([rejecting, divergence(of: write, by: user), secondInstance(of: user)])
           }
         }
         guard !user.reads.isEmpty else {
@@ -55,6 +55,17 @@ extension RequirementCheck {
         }
         return [rejecting]
       })
+  }
+
+  /// Checks that a failover cannot leave two instances that each act as the only writer.
+  private func secondInstance(of user: OperationNode) -> Conclusion {
+    guard user.plan.guardKind.value == .singleWriter, let service = user.service,
+      let failover = service.value.failover?.value, failover.mode?.value == .automatic,
+      failover.fencing?.value == .unfenced
+    else { return .satisfied }
+    return .notMet(
+      "a replaced instance of \(service.label) still runs \(user.label) on its side of a partition",
+      at: service, fix: "Fence the old instance of \(service.label) before a failover.")
   }
 
   /// Checks that no two replicas or sites can independently accept conflicting writes.
@@ -97,12 +108,9 @@ extension RequirementCheck {
 
   /// Whether each side of a network partition serves the operation.
   func continuation(of node: OperationNode) -> Conclusion? {
-    let numbers = numbers(of: node)
-    let links = numbers.losses(of: [.link])
-    let failure =
-      links.first { $0.outcome.state == .refuses }.map { "the link \(code($0.loss.name)) is down" }
-      ?? numbers.stoppingIsolations.first.map { "\(code($0)) is isolated" }
-    if let failure {
+    let effect = failures.partition(of: node)
+    if let obstacle = effect.obstacle { return obstacle }
+    if let failure = effect.cut {
       if node.value.fallback?.value.isPresent == true {
         return .met("its fallback responds while \(failure)")
       }
@@ -115,59 +123,27 @@ extension RequirementCheck {
       }
       return .notMet(
         "it fails for some clients while \(failure)",
-        fix: "Run its services and stores on each side, or set `on_partition: refuse`."
+        fix: effect.isBetweenRegions
+          ? "Run its services and stores on each side, or set `on_partition: refuse`."
+          : "Have every replica serve it, or set `on_partition: refuse`."
       ).with(attained: "refuse")
     }
-    let path = path(of: node)
-    let remote = path.flatMap(\.writes).map { item -> Conclusion? in
-      let homes = item.writingRegions
-      guard !homes.isEmpty,
-        let region = node.clientRegions.first(where: { region in
-          !homes.contains(region) && item.stores.contains { $0.allRegions.contains(region) }
-        })
-      else { return nil }
-      return .notMet(
-        "only \(codes(homes) ?? "") can write \(item.label), so it fails in an isolated \(code(region))",
-        at: item,
-        fix:
-          "Add \(code(region)) to `written_in`, and say how a `conflict` is resolved. Otherwise set `on_partition: refuse`."
-      )
-    }
-    let blocking = coordinators.first {
-      $0.committingRegions.count > 1 && $0.blockedWriters.contains(where: path.contains(identical:))
-    }.map {
-      Conclusion.notMet(
-        "a prepared transaction of \($0.label) keeps its rows locked until the partition ends",
-        at: $0,
-        fix: "Replace the two-phase commit of \($0.label) with a saga.")
-    }
-    let waiting = path.filter { $0.value.sessionKind?.value == .position }.flatMap(\.readStores)
-      .first { store in
-        store.scheme.hasLeader && store.value.per == nil && !store.provided.has(.multiWriter)
-          && store.data.allSatisfy { $0.value.home == nil }
-          && node.clientRegions.contains {
-            store.allRegions.contains($0) && $0 != store.nodes.leader?.region
-          }
-      }.map {
-        Conclusion.notMet(
-          "an isolated replica of \($0.label) never reaches the log position of a client's last write",
-          at: node,
-          fix:
-            "Serve the client's own writes from an overlay (`session_by: overlay`), or set `on_partition: refuse`."
-        )
-      }
-    // Partitions inside a region are analyzed only if the spec declares them.
+    let numbers = numbers(of: node)
+    let links = numbers.losses(of: [.link])
     let hasRegions = graph.description.topology?.value.regions.entries.count ?? 0 > 1
+    let isOnSite = !node.stores.isEmpty && node.stores.allSatisfy { $0.value.per != nil }
     let local =
-      links.isEmpty
-      ? "its clients, services and stores are in one region"
-      : "each side has its own nodes of \(components(of: node).labels)"
+      links.isEmpty && isOnSite
+      ? "each location has its own \(node.stores.labels)"
+      : links.isEmpty && (effect.isBetweenRegions || effect.state == .unknown)
+        ? "its clients, services and stores are in one region"
+        : "each side has its own nodes of \(components(of: node).labels)"
     let open =
       hasRegions
       ? uncertainty(of: node, in: links)
       : OperationAccess.outcome(of: node) == .staysAvailable ? nil : missingLocation(of: node)
     let unsearched: Conclusion =
       numbers.areLinksLeftOut ? .cutShort(Survival.regionLimit, "regions", of: node) : .satisfied
-    return worst([.met(local), open, blocking, waiting, unsearched], remote)
+    return worst([.met(local), open, unsearched])
   }
 }

@@ -25,6 +25,15 @@ extension RequirementCheck {
     }
   }
 
+  /// The condition under which a site on one machine does not count against the operation's uptime.
+  func siteOutage(of node: OperationNode) -> Conclusion? {
+    guard node.isRequest else { return nil }
+    let sites = node.stores.flatMap(\.allRegions).filter(singleMachines.contains)
+    return codes(unique(sites).filter { !graph.devices.contains($0) }).map {
+      .metIf("\($0) may stop when its one machine fails")
+    }
+  }
+
   /// Returns `.notShown` if the spec omits where one of the operation's components or items is.
   func missingLocation(of node: OperationNode) -> Conclusion? {
     if let item = (node.reads + node.writes).first(where: \.stores.isEmpty) {
@@ -65,11 +74,14 @@ extension RequirementCheck {
     }
     let (outcomes, parts) = (outcomes(of: node), components(of: node))
     let own = parts.filter { ($0 as? ServiceNode)?.isExternal != true }
+    let servers = own.filter {
+      $0.places.isEmpty || !$0.places.allSatisfy { singleMachines.contains($0.region) }
+    }
     let stopped = outcomes.filter { $0.outcome.state == .refuses }.map {
       loss, outcome -> Conclusion in
       // A manual region failover counts as surviving, because many teams choose it deliberately.
       guard loss.kind == .region, !outcome.needsRestart,
-        let moved = movedByOperator(for: node, from: loss)
+        let moved = failures.movedByOperator(for: node, from: loss)
       else {
         return stop(of: node, by: (loss, outcome))
       }
@@ -87,7 +99,8 @@ extension RequirementCheck {
           "\(own.labels) \(own.count == 1 ? "keeps" : "keep") enough nodes after the loss of a \(level.rawValue)\(failover)"
         ).with(ratio: pause / (pause + 1))
       ], stopped,
-      [uncertainty(of: node, in: outcomes)], own.map { redundancy(of: $0, surviving: level) },
+      [siteOutage(of: node), uncertainty(of: node, in: outcomes)],
+      servers.map { redundancy(of: $0, surviving: level) },
       own.map { capacity(of: $0, surviving: level, outcomes) },
       overloads.map(Conclusion.init(exceeding:)),
       path(of: node).map(abandonedLock))
@@ -104,7 +117,7 @@ extension RequirementCheck {
           reason, at: service,
           fix: "Reconnect to the new leader after a failover (`reconnects: true`).")
     }
-    let stopping = stopping(parts, by: loss)
+    let stopping = failures.stopped(for: node, by: loss)
     let name =
       loss.component.map { "\(loss.kind == .node ? "a node" : "the zone") of \(code($0))" }
       ?? "\(loss.kind.rawValue) \(code(loss.name))"
@@ -126,47 +139,6 @@ extension RequirementCheck {
     )
     conclusion.causes = (stopping + stopping.flatMap(\.neededBy)).map(\.name)
     return conclusion
-  }
-
-  /// The components that a failure stops.
-  private func stopping(_ parts: [ComponentNode], by loss: FailureCase) -> [ComponentNode] {
-    if let name = loss.component { return parts.filter { $0.name == name } }
-    let domain = Place(loss.name)
-    return parts.filter { part in
-      guard let store = part as? StoreNode else {
-        return (part as? ServiceNode)?.isExternal == false && !part.places.isEmpty
-          && part.places.allSatisfy(domain.contains)
-      }
-      return store.isDeployedPerSite && StoreShape(store).ownership != .nothing
-        || store.tolerance?.writesContinue(without: domain.contains) == false
-          && !store.isDeployedPerSite
-        || !store.watchedBy.isEmpty && !StoreShape(store).hasDetectors(without: [domain])
-    }
-  }
-
-  /// The components that an operator must promote or restore; `nil` if any of them has no standby
-  /// or backup.
-  private func movedByOperator(for node: OperationNode, from loss: FailureCase) -> [ComponentNode]?
-  {
-    let parts = components(of: node)
-    let promoted = parts.compactMap { $0 as? StoreNode }.filter { $0.hasStandby(outside: loss) }
-    // Ignore a failed coordination store if a store that depends on it has a standby that an
-    // operator can promote.
-    let moved = stopping(parts, by: loss).filter { part in
-      (part as? StoreNode)?.role != .coordination
-        || !promoted.contains { $0.dependsOn.contains(identical: part) }
-    }
-    let canMove = moved.allSatisfy { part in
-      guard loss.kind == .region else { return true }
-      guard let store = part as? StoreNode else {
-        return graph.services.contains {
-          $0.value.standsInFor?.value.text == part.name
-            && $0.places.contains { $0.region != loss.name }
-        }
-      }
-      return promoted.contains(identical: store) || store.hasBackups(outside: .region) == true
-    }
-    return canMove && !moved.isEmpty ? moved : nil
   }
 
   /// Checks for single points of failure in a component's deployment and failover settings.
@@ -204,8 +176,10 @@ extension RequirementCheck {
     )
   }
 
-  private func abandonedLock(of node: OperationNode) -> Conclusion {
-    guard node.plan.needsLock, let lock = node.plan.lock.value, lock.value.expires?.value == false
+  /// A lock that only saves work can be skipped while its store is down, but not while it is held.
+  func abandonedLock(of node: OperationNode) -> Conclusion {
+    guard let lock = node.plan.needsLock ? node.plan.lock.value : node.plan.lock.stated?.value,
+      lock.value.expires?.value == false
     else { return .satisfied }
     return .notMet(
       "\(lock.label) stays locked if its holder fails", at: lock,
@@ -236,7 +210,8 @@ extension RequirementCheck {
       if outcome.needsRestart, limit >= Self.fastestOperator {
         return [byOperator("restarts its service", nil, within: limit)]
       }
-      guard !outcome.needsRestart, let moved = movedByOperator(for: node, from: loss) else {
+      guard !outcome.needsRestart, let moved = failures.movedByOperator(for: node, from: loss)
+      else {
         return [stop(of: node, by: (loss, outcome))]
       }
       return moved.map { manualRecovery(of: $0, from: loss, within: limit) }
@@ -393,21 +368,6 @@ extension RequirementCheck {
         "\(clause) \(waits.text)", fix: "Reduce the time in \(longest), or relax `recovery_time`.")
     conclusion.causes = waits.map(\.owner)
     return conclusion.with(ratio: waits.seconds / max(limit, 0.001))
-  }
-}
-
-extension StoreNode {
-  /// Whether an operator can promote a replica that outlasts a failure.
-  fileprivate func hasStandby(outside loss: FailureCase) -> Bool {
-    let failover = value.failover?.value
-    guard !isDeployedPerSite,
-      !scheme.isConsensus || scheme.home != nil || nodes.voters.count < nodes.nodes.count,
-      failover?.mode?.value != .never,
-      loss.kind != .region || failover?.crossesRegions != false
-        || failover?.regionMode?.value == .manual
-    else { return false }
-    return loss.component == nil
-      ? nodes.holders.contains { !Place(loss.name).contains($0.place) } : copies ?? 1 > 1
   }
 }
 

@@ -17,7 +17,8 @@ final class RequirementCheck: Sendable {
   let knowledge: KnowledgeBase
   let assumed: AssumedValues
   let practices: [String: Bool]
-  let coordinators: [OperationNode]
+  let failures: FailureEffects
+  let singleMachines: Set<String>
   let operationsWithSettings: [OperationNode]
   /// For each lock, the operations that hold it for a known time.
   let holds: [String: [LockHold]]
@@ -29,6 +30,7 @@ final class RequirementCheck: Sendable {
 
   var graph: Graph { facts.graph }
   var flow: DataFlow { graph.flow }
+  var coordinators: [OperationNode] { failures.coordinators }
 
   /// The requirements that are checked before the model checker runs, so that rules can read their
   /// results.
@@ -41,7 +43,7 @@ final class RequirementCheck: Sendable {
     (self.facts, self.knowledge) = (facts, knowledge)
     assumed = AssumedValues(knowledge)
     practices = facts.graph.description.practices?.value.stated ?? [:]
-    coordinators = facts.graph.coordinators
+    (failures, singleMachines) = (FailureEffects(facts), facts.graph.singleMachines)
     operationsWithSettings = facts.graph.operations.filter { $0.value.settings != nil }
     holds = Dictionary(
       grouping: facts.graph.operations.compactMap { LockHold($0, facts) }, by: \.lock)
@@ -133,8 +135,8 @@ final class RequirementCheck: Sendable {
       case .tolerateFaults: faultTolerance(of: node)
       case .byzantine: byzantineTolerance(of: node)
       case .latency: latency(of: node)
-      case .availability: availability(of: node)
-      case .deadline: deadline(of: node)
+      case .availability: availability(of: node).flatMap { worst([$0, siteOutage(of: node)]) }
+      case .deadline: worst([deadline(of: node)], path(of: node).map(abandonedLock))
       case .dataLoss, .invariants, .residency, .budget, .keepFor, .constraints: nil
       }
     return completed(conclusion, kind, of: node).map { .init(kind, of: subject, origin, $0) }
@@ -202,9 +204,7 @@ final class RequirementCheck: Sendable {
   /// The operation, and those that it waits for.
   func path(of node: OperationNode) -> [OperationNode] { [node] + node.awaitedOperations }
 
-  func numbers(of node: OperationNode) -> OperationNumbers {
-    facts.estimates[graph.description.operations.position(of: node.name)!]
-  }
+  func numbers(of node: OperationNode) -> OperationNumbers { failures.numbers(of: node) }
 
   func budgets(of node: Node) -> [Budget] { budgets[ObjectIdentifier(node)] ?? [] }
 
@@ -213,17 +213,7 @@ final class RequirementCheck: Sendable {
       && graph.description.blueprints.owner(ofPath: node.record.path) != nil
   }
 
-  /// The stores and services without which a request fails.
-  func components(of node: OperationNode) -> [ComponentNode] {
-    let numbers = numbers(of: node)
-    let route = numbers.numbers.route
-    return numbers.names.indices.filter { index in
-      !route.optional.contains(index) || route.probes.contains { $0.component == index }
-    }.compactMap { index -> ComponentNode? in
-      let name = numbers.names[index]
-      return index == route.service ? node.service : graph.store(name) ?? graph.service(name)
-    }.filter { ($0 as? StoreNode)?.isLocal != true }
-  }
+  func components(of node: OperationNode) -> [ComponentNode] { failures.components(of: node) }
 }
 
 extension OperationNode {

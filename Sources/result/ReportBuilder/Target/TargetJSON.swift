@@ -26,7 +26,7 @@ extension TargetSections {
       })
     object["operations"] = .array(
       analysis.operations.indices.map { index in
-        let design = OperationDesign(analysis, at: index, in: target)
+        let design = OperationDesign(analysis, at: index)
         return ["name": .string(design.name), "mechanisms": names(design.mechanisms)]
       })
     object["choices"] = .array(
@@ -70,8 +70,11 @@ extension TargetSections {
         ]
       })
     if target.isProposal, target.isChanged { object["score"] = target.score.json }
-    object["verdict"] = target.verdict.map { VerdictText($0).json }
-    object["needs"] = target.verdict.map { VerdictText($0).needsJSON }
+    if target.isProposal, !isImpossible {
+      let summary = ProposalSummary(target)
+      (object["verdict"], object["needs"]) = (summary.json, summary.needsJSON)
+      object["differences"] = .array(target.differences.map(text))
+    }
     object["revisit_when"] = .array(revisit.map(text))
     object["at_risk"] = .array(atRisk.map(text))
     object["assumptions"] = .array(assumptions.map(text))

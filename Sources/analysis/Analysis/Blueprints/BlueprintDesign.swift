@@ -1,4 +1,3 @@
-import Analysis
 import Blueprints
 import Diagnostics
 import Knowledge
@@ -35,41 +34,46 @@ package struct BlueprintDesign: Sendable {
   /// Returns a design for each blueprint use in the spec.
   ///
   /// - Throws: The errors in a blueprint's templates.
-  package static func all(in analysis: Analysis) throws(DiagnosticError) -> [BlueprintDesign] {
+  static func all(in facts: FactBase, _ knowledge: KnowledgeBase) throws(DiagnosticError)
+    -> [BlueprintDesign]
+  {
     var designs: [BlueprintDesign] = []
-    for instance in analysis.description.instances {
-      designs.append(try .init(instance, in: analysis, after: designs))
+    for instance in facts.graph.description.instances {
+      designs.append(try .init(instance, in: facts, knowledge, after: designs))
     }
     return designs
   }
 
   private init(
-    _ instance: BlueprintInstance, in analysis: Analysis, after earlier: [BlueprintDesign]
+    _ instance: BlueprintInstance, in facts: FactBase, _ knowledge: KnowledgeBase,
+    after earlier: [BlueprintDesign]
   ) throws(DiagnosticError) {
-    let worst = Self.database(of: instance, in: analysis)
+    let worst = Self.database(of: instance, in: facts, knowledge)
     let figures =
-      worst.map { Self.figures(of: $0.store, for: instance, in: analysis) } ?? StoreFigures()
+      worst.map { Self.figures(of: $0.store, for: instance, in: facts) } ?? StoreFigures()
     self.instance = instance
     fit = worst?.fit ?? .tested
     store = figures.name
     product = worst?.store.product?.name ?? "a custom product"
-    stores = Self.stores(of: instance, in: analysis).map(\.name)
+    stores = Self.stores(of: instance, in: facts).map(\.name)
     tested = try BlueprintProtocol(instance, on: figures)
     text = try BlueprintText(
       instance, on: figures, tested, after: earlier.filter { $0.fit != .outline }.map(\.instance))
   }
 
   /// The least suitable of the stores that hold a blueprint instance's tables.
-  static func database(of instance: BlueprintInstance, in analysis: Analysis) -> (
+  package static func database(
+    of instance: BlueprintInstance, in facts: FactBase, _ knowledge: KnowledgeBase
+  ) -> (
     store: StoreNode, fit: Fit
   )? {
-    stores(of: instance, in: analysis).map { ($0, fit(of: $0, analysis.knowledge)) }
+    stores(of: instance, in: facts).map { ($0, fit(of: $0, knowledge)) }
       .max { $0.1.rawValue < $1.1.rawValue }
   }
 
-  private static func stores(of instance: BlueprintInstance, in analysis: Analysis) -> [StoreNode] {
-    let tables = analysis.facts.graph.data.filter {
-      $0.tableOwner(in: analysis.description) == instance.name
+  private static func stores(of instance: BlueprintInstance, in facts: FactBase) -> [StoreNode] {
+    let tables = facts.graph.data.filter {
+      $0.tableOwner(in: facts.graph.description) == instance.name
     }
     return unique(tables.compactMap(\.home))
   }
@@ -89,11 +93,11 @@ package struct BlueprintDesign: Sendable {
   }
 
   private static func figures(
-    of store: StoreNode, for instance: BlueprintInstance, in analysis: Analysis
+    of store: StoreNode, for instance: BlueprintInstance, in facts: FactBase
   )
     -> StoreFigures
   {
-    let graph = analysis.facts.graph
+    let graph = facts.graph
     var figures = StoreFigures()
     figures.name = store.name
     if store.commitsAcrossRegions, let leader = store.nodes.leader {
@@ -106,8 +110,24 @@ package struct BlueprintDesign: Sendable {
     }
     let own = graph.operations.filter { instance.entries["operations", $0.name] != nil }
     figures.failover =
-      analysis.facts.longestPause(of: own).map { roundTime($0) } ?? graph.defaults.outage
+      facts.longestPause(of: own).map { roundTime($0) } ?? graph.defaults.outage
     return figures
+  }
+}
+
+extension Analysis {
+  /// A design for each entry of the spec's `uses`; empty if a blueprint has an error.
+  package var blueprints: [BlueprintDesign] {
+    (try? storage.results.lazyBlueprints.value.get()) ?? []
+  }
+
+  /// The errors in the templates of the spec's blueprints.
+  package var blueprintErrors: [Diagnostic] {
+    if case .failure(let error) = storage.results.lazyBlueprints.value {
+      error.diagnostics
+    } else {
+      []
+    }
   }
 }
 
@@ -120,9 +140,11 @@ extension SystemDescription {
 }
 
 extension DataNode {
+  package var isBlob: Bool { value.dataClass?.value == .blob || value.type?.value == .blob }
+
   /// The name of the blueprint use that owns the item as a database table; `nil` for blobs and for
   /// items in a store that a blueprint declares.
-  func tableOwner(in spec: SystemDescription) -> String? {
+  package func tableOwner(in spec: SystemDescription) -> String? {
     guard !isBlob, spec.blueprints.owner(of: home?.name ?? "", in: "stores") == nil else {
       return nil
     }

@@ -1,0 +1,36 @@
+import SystemGraph
+import SystemModel
+import TextFormatting
+import YAMLDocument
+
+/// The result for a key that asks for something, but is not a `StatedRequirement`: a key such as
+/// `written_in` or `rate_limit`, or a need that a blueprint must meet.
+package struct KeyResult: Sendable {
+  package let path: [String]
+  /// The key with its value.
+  package let text: String
+  package let conclusion: Conclusion
+  /// The finding that explains a failure.
+  package var finding: Finding?
+  package var isAccepted = false
+
+  package var key: String { path[path.count - 1] }
+  /// The entry that has the key; `nil` for the whole system.
+  package var owner: String? { path.count > 2 ? path[1] : nil }
+}
+
+extension KeyResult {
+  package init(_ path: [String], _ value: YAMLValue, _ conclusion: Conclusion) {
+    let key = path[path.count - 1]
+    let isShort = value != "true" && value.items.allSatisfy(\.entries.isEmpty)
+    self.init(
+      path: path, text: isShort ? "\(key): \(YAMLText.flow(value))" : key, conclusion: conclusion)
+  }
+}
+
+extension Analysis {
+  /// The results for the keys of the spec that are not among `requirements.stated`.
+  package var keyResults: [KeyResult] {
+    BlueprintNeeds(analysis: self).results + KeyChecks(self).results
+  }
+}

@@ -1,0 +1,115 @@
+import Analysis
+import Design
+import Markup
+import Parallel
+import ReportModel
+import SystemGraph
+import SystemModel
+import TextFormatting
+
+/// Adds the designer's choices to the ordinary result for the spec that it wrote: the headline, the
+/// explanations and the steps to build it. It changes no result, figure or failure.
+struct ProposalPresenter: Sendable {
+  let builder: ResultBuilder
+  let sections: TargetSections
+
+  var report: Report { builder.report }
+  var analysis: Analysis { builder.analysis }
+  var design: TargetDesign { sections.target }
+  var isFull: Bool { builder.isFull }
+
+  init?(_ builder: ResultBuilder) {
+    guard let sections = builder.sections else { return nil }
+    (self.builder, self.sections) = (builder, sections)
+  }
+
+  func presenting(_ ordinary: ReportResult) -> ReportResult {
+    var result = ordinary
+    result.system.isProposal = true
+    result.verdict = Once {
+      var verdict = ordinary.verdict.value
+      (verdict.code, verdict.headline) = (
+        ProposalSummary(design).status, Once { sections.headline }
+      )
+      return verdict
+    }
+    result.requirements = Once { design.requirementTable.reported }
+    (result.conflicts, result.context) = (Once { conflicts }, Once { context })
+    (result.approach, result.recommendation) = (
+      Once { approach(ordinary.approach.value) }, Once { recommendation }
+    )
+    (result.plan, result.tradeOffs) = (Once { plan }, Once { tradeOffs })
+    (result.charts, result.followUp) = (Once { builder.charts(marking: []) }, Once { followUp })
+    return result
+  }
+
+  private var context: ReportedContext {
+    let paragraph = ContextParagraph(analysis: analysis)
+    var context = ReportedContext()
+    guard !sections.isImpossible else {
+      context.summary = [paragraph.text]
+      return context
+    }
+    let problems = unique(design.choices.filter { !$0.isAboutFigures }.compactMap(\.problem))
+    context.clients = SpecGaps(analysis: design.source).clients
+    context.hardParts = byzantineQuorums + DistinctTexts.merged(problems).prefix(builder.limit(6))
+    context.implausibleSizes = design.choices.filter(\.isAboutFigures).compactMap(\.problem)
+    context.summary = BlueprintSections(sections).context
+    if (context.summary + context.hardParts + context.implausibleSizes).isEmpty {
+      context.summary = [paragraph.short]
+    }
+    context.shortfalls =
+      DesignTradeOffs(report, sections).problems + ProposalSummary(design).remedies
+    return context
+  }
+
+  private var byzantineQuorums: [String] {
+    analysis.facts.graph.stores.filter(\.isLedger).map { store in
+      let count = store.nodes.voters.count
+      return
+        "A node may lie, and tolerating f such nodes takes 3f + 1. The \(count) validators of \(MarkdownText.code(store.name)) tolerate \((count - 1) / 3)."
+    }
+  }
+
+  private func approach(_ ordinary: ReportedApproach) -> ReportedApproach {
+    var approach = ordinary
+    approach.stores = design.stores.map(report.approach.reported)
+    (approach.hasProducts, approach.unneeded) = (
+      design.noProductReason == nil, report.approach.unneeded
+    )
+    return approach
+  }
+
+  private var recommendation: ReportedRecommendation {
+    ReportedRecommendation(
+      summary: nil, changes: DecisionTable(report, steps: [], isFull: isFull).rows,
+      kept: report.approach.explained.map(report.approach.reported), explainsDecisions: true,
+      operations: OperationDesign.table(design, limit: 100), dataFlow: .dataFlow(of: analysis))
+  }
+
+  /// The conflicts come first, because the design depends on how they are resolved.
+  private var plan: ReportedPlan {
+    var steps = sections.isImpossible ? [] : conflicts.map(\.decision) + BuildSteps(sections).all
+    for index in steps.indices { steps[index].number = index + 1 }
+    return ReportedPlan(steps: steps)
+  }
+
+  private var tradeOffs: ReportedTradeOffs {
+    var tradeOffs = ReportedTradeOffs()
+    let isNear = design.growth?.breaksAt ?? .infinity <= ResultBuilder.nearGrowth
+    tradeOffs.limits =
+      DesignTradeOffs(report, sections).risks + (isFull || isNear ? sections.revisit : [])
+    tradeOffs.hasStores = !analysis.description.stores.isEmpty
+    tradeOffs.blueprints = BlueprintSections(sections).tradeOffs
+    // Show the cost breakdown only in a full report, or if the spec sets a budget.
+    guard isFull || design.source.description.constraints?.value.budget != nil,
+      let priced = design.isVendorFree ? TargetSections(deploying: report) : sections,
+      !priced.target.isVendorFree
+    else { return tradeOffs }
+    let prices = DesignTradeOffs(report, priced)
+    (tradeOffs.costs, tradeOffs.costMethod) = prices.costs
+    tradeOffs.exampleDeployment = design.isVendorFree ? priced.deployment : nil
+    if isFull { tradeOffs.candidates = prices.candidates }
+    return tradeOffs
+  }
+}
