@@ -18,7 +18,7 @@ RELEASE_FLAGS ?= $(LEAN_FLAGS) $(if $(filter Linux,$(shell uname)),--static-swif
 BUILD_RELEASE := $(SWIFT) build -c release $(RELEASE_FLAGS)
 # The commits whose public API must keep working. DSDesignKit did not exist at the first one.
 API_CHECKS := api-a42f787c api-4963f449 api-ee7e495f api-4594b5ab api-8207c9f4 api-9d5fcc58 \
-  api-9c934eae
+  api-9c934eae api-69ce49d1
 SWIFT_FILES := Sources Tests Plugins $(wildcard Examples/*/Sources Examples/*/Package.swift) Package.swift
 
 export SWIFT DEBUG_FLAGS LEAN_FLAGS
@@ -115,6 +115,7 @@ lint:
 	$(SWIFT) format lint --strict --recursive --parallel $(SWIFT_FILES)
 	scripts/test/lint.sh
 	scripts/check/check-renderers.sh
+	scripts/check/check-proposal-mode.sh
 
 format:
 	$(SWIFT) format --in-place --recursive --parallel $(SWIFT_FILES)
