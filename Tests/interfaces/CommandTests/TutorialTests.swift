@@ -52,6 +52,21 @@ struct TutorialTests {
     #expect(lastRules == [])
   }
 
+  @Test mutating func `the guide to a new system ends in a design that meets its requirements`()
+    throws
+  {
+    let page = try String(
+      contentsOf: Tool.root.appending(path: "docs/guide/new-system.md"), encoding: .utf8)
+    let blocks = page.components(separatedBy: "```")
+    spec = String(blocks[1].dropFirst("yaml\n".count))
+    try apply(Array(blocks[3].split(separator: "\n").dropFirst()))
+    let report = try Tool.run("analyze", "-", "--evidence", "none", input: spec).output
+    let rows = page.split(separator: "\n").filter { $0.contains(/^\| `.*` for `/) }
+    #expect(rows.count == 3 && rows.allSatisfy(report.contains), "\(report)")
+    #expect(!report.contains(/not met|not verified|open problem/))
+    #expect(try Tool.run("design", "-", input: spec).code == 0)
+  }
+
   private mutating func follow(_ heading: String) throws {
     for block in try Self.blocks(under: heading) {
       switch block.language {
