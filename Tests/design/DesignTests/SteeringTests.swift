@@ -44,7 +44,7 @@ struct SteeringTests {
 
   @Test func `a way out meets the requirement in full, and names the constraint`() throws {
     let header = """
-      constraints: {required: [postgresql]}
+      constraints: {required: [rds]}
       requirements: {survive: region, data_loss: none, recovery_time: 1m}
       """
     let proposal = try Proposal(spec(header, data: "orders: {class: booking}"))
@@ -52,8 +52,17 @@ struct SteeringTests {
       proposal.target.remedy(for: $0.replacing("requirements.", with: ""))
     }.filter { !$0.isEmpty }
     #expect(remedies.count == 2)
-    #expect(
-      remedies.allSatisfy { $0.hasSuffix("It does not use `postgresql`, which is required.") })
+    #expect(remedies.allSatisfy { $0.hasSuffix("It does not use `rds`, which is required.") })
+  }
+
+  @Test func `a checked fix gives a required product a layout that the catalog lacks`() throws {
+    let header = """
+      constraints: {required: [postgresql]}
+      requirements: {survive: region, data_loss: none, recovery_time: 1m}
+      """
+    let proposal = try Proposal(spec(header, data: "orders: {class: booking}"))
+    #expect(proposal.needs.filter { !$0.value.holds }.keys.sorted() == [])
+    #expect(try !Proposal(proposal.text).target.isChanged)
   }
 
   @Test func `a budget buys a cheaper design`() throws {

@@ -5,12 +5,16 @@ import TextFormatting
 
 extension TargetDesign {
   /// Builds a repair plan for a spec that has no report to supply one, such as a generated spec.
-  func ownPlan() -> RepairPlan {
+  ///
+  /// - Parameter changesLayouts: Whether a serious finding may change the layout of a chosen store.
+  func ownPlan(changesLayouts: Bool = false) -> RepairPlan {
     let checker = FixChecker(analysis)
     var search = PlanSearch(RepairPlan([.init(openFindings)], checker: checker)) {
       checker, findings in
       Self.checkPermittedFixes(of: findings, by: checker)
-        .filter { !changesChosenStore($0.value.fix) }
+        .filter { _, checked in
+          !changesChosenStore(checked.fix) || changesLayouts && checked.fix.repairsLayout
+        }
     }
     return search.run(checker)
   }
@@ -59,5 +63,13 @@ extension TargetDesign {
       return Flow.isKept(in: analysis.facts.graph, from: tree, to: edited)
     }
     return checker.check(findings.map { analysis.proposedFixes(for: $0).filter(keepsFlow) })
+  }
+}
+
+extension SpecFix {
+  /// Whether it closes a serious finding by changing a store's layout, and keeps the product.
+  fileprivate var repairsLayout: Bool {
+    finding.rule.severity >= .high && edits == finding.layoutEdits
+      && !edits.contains { $0.key == "product" }
   }
 }

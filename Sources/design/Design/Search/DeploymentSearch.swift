@@ -23,6 +23,11 @@ enum DeploymentSearch {
       guard next.obstacles.isEmpty else { break }
       design = next
     }
+    // The search knows only the catalog's layouts, and a checked fix can go beyond them.
+    if design.obstacles.isEmpty, design.openFindings.contains(where: { $0.rule.severity >= .high })
+    {
+      design.apply(design.ownPlan(changesLayouts: true))
+    }
     return design
   }
 
