@@ -51,6 +51,15 @@ package struct RequirementResults: Sendable {
       {
         return nil
       }
+      // The use of a blueprint answers for what the analysis leaves open in its operations.
+      let use = requirement.owner.flatMap {
+        index.graph.description.blueprints.owner(of: $0, in: "operations")
+      }
+      if use != nil, requirement.path[0] == "operations",
+        results.allSatisfy({ $0.conclusion.status == .notShown && $0.finding == nil })
+      {
+        return nil
+      }
       var requirement = requirement
       requirement.results = results.filter(isCritical) + results.filter { !isCritical($0) }
       requirement.isWaived =

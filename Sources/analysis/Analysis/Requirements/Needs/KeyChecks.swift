@@ -17,6 +17,9 @@ struct KeyChecks {
   private let findings: [String: [Finding]]
   private let budgets: [ObjectIdentifier: [Budget]]
 
+  /// The writes per second from which one key can overload a store, such as by holding a row lock for 2 ms.
+  private static let busyKey = 500.0
+
   private var graph: Graph { analysis.graph }
 
   init(_ analysis: Analysis) {
@@ -70,10 +73,7 @@ struct KeyChecks {
         .conclusion
         ?? passed(property, by: item)
     }
-    let unknownLimit = Conclusion.notShown(
-      budgets[ObjectIdentifier(item)]?.contains { $0.kind == .hotKey } == true
-        ? "it depends on how long a write locks the row; set the `duration` of \(item.writers.labels)"
-        : "no limit is known for the load on one key of \(item.stores.labels)")
+
     return [
       value.writtenIn.isEmpty
         ? nil
@@ -108,9 +108,7 @@ struct KeyChecks {
         let share = YAMLValue.text(NumberText.percent($0.value.fraction))
         return capacity(
           path + ["hottest_key"], share, .hotKey, of: users + item.readers + item.stores)
-          ?? result(
-            path + ["hottest_key"], share,
-            item.home.flatMap { graph.description.isNew || $0.product == nil ? unknownLimit : nil })
+          ?? result(path + ["hottest_key"], share, unknownLimit(on: item, share: $0.value.fraction))
       },
     ]
   }
@@ -149,6 +147,21 @@ struct KeyChecks {
   private func session(of node: OperationNode) -> Conclusion? {
     let results = analysis.requirements[node].filter { [.session, .consistency].contains($0.kind) }
     return results.allSatisfy(\.conclusion.holds) ? results.first?.conclusion : nil
+  }
+
+  /// Why the load on the hottest key of a new system is unchecked; `nil` if that load is small.
+  private func unknownLimit(on item: DataNode, share: Double) -> Conclusion? {
+    guard graph.description.isNew else { return nil }
+    if budgets[ObjectIdentifier(item)]?.contains(where: {
+      $0.kind == .hotKey && $0.status == .question
+    }) == true {
+      return .notShown(
+        "it depends on how long a write locks the row; set the `duration` of \(item.writers.labels)"
+      )
+    }
+    let rate = item.writers.compactMap(\.value.rate?.value.perSecond).reduce(0, +)
+    return share * rate < Self.busyKey
+      ? nil : .notShown("no limit is known for the load on one key of \(item.stores.labels)")
   }
 
   private func outline(_ topic: String, of node: Node) -> Conclusion? {
