@@ -689,7 +689,9 @@
   when:
     - operation.is_short_form && size(operation.writes) > 1 && size(operation.effect_calls) == 0
     - "!known(operation.coordinated_by) && size(operation.written_stores) == 1"
-    - operation.written_stores.all(s, s.has_optional_transactions || s.one_request_transactions)
+    - >-
+      operation.written_stores.all(s, s.has_optional_transactions || s.one_request_transactions ||
+      !s.known_product && s.transactions && known(operation.requirements.atomicity))
   asks: What commits the writes of {operation.name} together?
   options:
     explicit-transaction:

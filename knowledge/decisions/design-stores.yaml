@@ -390,7 +390,8 @@
         - {if: "!may_be_cached || sources.all(d, d.is_blob)", why: The operation needs current data.}
         - {if: "operation.queries.exists(q, q.kind in ['text', 'vector', 'location'])", why: Two searches are rarely the same.}
       supported:
-        - if: (operation.peak_rate > 60000.0 || is_hot) && !(is_small && operation.peak_rate > 5000.0)
+        # A writer already waits for its store, and local copies save it a second round trip.
+        - if: (operation.peak_rate > 60000.0 || is_hot) && !(operation.is_write && is_small && operation.peak_rate > 5000.0)
           strength: strong
           why: The reads exceed what the store or one key takes.
         - {if: operation.peak_rate > 1000.0 || is_bulky, strength: weak, why: A hit costs less than a read of the store.}

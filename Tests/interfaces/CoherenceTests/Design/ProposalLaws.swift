@@ -112,7 +112,13 @@ struct ProposalLaws {
     .prefix { $0.hasPrefix("|") }.dropFirst(2).flatMap { line in
       let cells = line.dropFirst(2).dropLast(2).split(separator: " | ").prefix(3).map(String.init)
       // Requirements with the same result share a row, unless a further column tells them apart.
-      return cells[0].split(separator: "; ").map { [String($0)] + cells.dropFirst() }
+      let names = cells[0].split(separator: "; ").flatMap { part in
+        let sides = part.split(separator: " for ", maxSplits: 1)
+        return heading == "failure"
+          ? [String(part)]
+          : sides[0].matches(of: /`[^`]+`/).map { "\($0.0) \(sides.dropFirst().joined())" }
+      }
+      return names.map { [$0] + cells.dropFirst() }
     }
   }
 
