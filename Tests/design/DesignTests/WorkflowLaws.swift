@@ -71,15 +71,33 @@ struct WorkflowLaws {
     }
     for section in ["operations", "data", "services"] {
       for entry in design.given[section]?.entries ?? [] {
+        let own = ["repeated_by_users", "transient", "expires_after", "keep_for", "rate_limit"]
         let keys =
-          entry.value.keys.filter { $0 == "keep_for" }
+          entry.value.keys.filter(own.contains)
           + (entry.value["requirements"]?.keys ?? []).map { "requirements.\($0)" }
           + (entry.value["invariants"]?.words ?? []).map { "invariants.\($0)" }
         stated += keys.map { "\(section).\(entry.key).\($0)" }
       }
     }
-    let results = design.target.analysis.requirements.stated
-    #expect(results.map { $0.path.joined(separator: ".") }.sorted() == stated.sorted())
+    let analysis = design.target.analysis
+    let paths = analysis.requirements.stated.map(\.path) + analysis.keyResults.map(\.path)
+    // The designer can state further keys, such as `conflict`.
+    let given = paths.filter { path in
+      path.reduce(design.given) { $0?[$1] } != nil || path.contains("invariants")
+    }
+    #expect(given.map { $0.joined(separator: ".") }.sorted() == stated.sorted(), "\(design.text)")
+  }
+
+  @Test(arguments: [
+    ("files: {", "belongs_to: tasks", "data.files.belongs_to"),
+    ("mailer: {", "max_run_time: 1m", "services.mailer.max_run_time"),
+  ])
+  func `a key that no check covers is not verified`(entry: String, key: String, path: String) throws
+  {
+    let design = try Proposal(
+      WorkflowGenerator.spec(seed: 0).replacing(entry, with: "\(entry)\(key), "))
+    #expect(design.needs[path]?.status == .notShown)
+    #expect(!Verdict(design.target.analysis).isClear)
   }
 
   @Test(arguments: seeds) func `the target has the outlines and the price of its proposal`(

@@ -8,8 +8,9 @@ import YAMLDocument
 
 /// Checks the keys that describe a system and also ask something of it, such as `transient`.
 ///
-/// A key has no result unless a check applies to it. A serious finding on its hazard refutes it,
-/// and a less severe one keeps it from being met.
+/// In a new system, each of these keys has a result. In an existing one, a key has a result only if a
+/// check applies to it. A serious finding on its hazard refutes it, and a less severe one keeps it
+/// from being met.
 struct KeyChecks {
   private let analysis: Analysis
   private let checks: ModelChecks
@@ -43,7 +44,7 @@ struct KeyChecks {
     func repeats(_ key: String, _ stated: YAMLValue, _ property: Property) -> KeyResult? {
       let outline = analysis.outlines[node.record.path].first(where: \.decidesEffects)
       return result(
-        path + [key], stated, outline?.conclusion ?? passed(property, by: node) ?? unchecked,
+        path + [key], stated, outline?.conclusion ?? passed(property, by: node),
         unless: ["non-idempotent-retry"], on: [node])
     }
     return [
@@ -54,7 +55,7 @@ struct KeyChecks {
         ? nil
         : result(
           path + ["follows"], .texts(value.follows.values),
-          passed(.readYourWrites, by: node) ?? session(of: node) ?? unchecked,
+          passed(.readYourWrites, by: node) ?? session(of: node),
           unless: ["session-guarantee-missed", "stale-read"], on: [node]),
       value.notBefore.isEmpty
         ? nil : result(path + ["not_before"], "true", outline("waits", of: node)),
@@ -84,12 +85,13 @@ struct KeyChecks {
         result(path + ["home"], .text($0.value.rawValue), item.placement(in: graph))
       },
       value.conflict.flatMap {
-        result(
-          path + ["conflict"], .text($0.value.rawValue), convergence(of: item),
-          unless: ["conflict-unresolved", "invariant-not-mergeable", "lww-lost-update"], on: [item])
-      }.flatMap {
-        // Last write wins promises only convergence, so its findings do not refute it.
-        value.conflict?.value == .lastWriterWins && $0.finding != nil ? nil : $0
+        // Last write wins promises only convergence, so a lost update does not refute it.
+        let hazards =
+          $0.value == .lastWriterWins
+          ? [] : ["conflict-unresolved", "invariant-not-mergeable", "lww-lost-update"]
+        return result(
+          path + ["conflict"], .text($0.value.rawValue), convergence(of: item), unless: hazards,
+          on: [item])
       },
       value.transient.isEmpty
         ? nil
@@ -102,13 +104,15 @@ struct KeyChecks {
           unless: ["no-orphan"], on: users)
       },
       value.expiresAfter.flatMap {
-        result(path + ["expires_after"], duration($0.value), outline("expiration", of: item))
+        result(
+          path + ["expires_after"], duration($0.value),
+          outline("expiration", of: item) ?? expiry(of: item, after: $0.value))
       },
       value.hottestKey.flatMap {
         let share = YAMLValue.text(NumberText.percent($0.value.fraction))
         return capacity(
-          path + ["hottest_key"], share, .hotKey, of: users + item.readers + item.stores)
-          ?? result(path + ["hottest_key"], share, unknownLimit(on: item, share: $0.value.fraction))
+          path + ["hottest_key"], share, .hotKey, of: users + item.readers + item.stores,
+          otherwise: keyLoad(on: item, share: $0.value.fraction))
       },
     ]
   }
@@ -132,15 +136,12 @@ struct KeyChecks {
 
   // MARK: Evidence
 
-  /// The result without evidence. Only a system that is still to be built has to show any.
-  private var unchecked: Conclusion? {
-    graph.description.isNew ? .notShown("no check covers it for this operation") : nil
-  }
+  private var isNew: Bool { graph.description.isNew }
 
   private func duration(_ time: Duration) -> YAMLValue { .text(notation(of: time) ?? "forever") }
 
   private func passed(_ property: Property, by node: Node) -> Conclusion? {
-    checks.conclusion(property, of: node).flatMap { $0.holds || graph.description.isNew ? $0 : nil }
+    checks.conclusion(property, of: node).flatMap { $0.holds || isNew ? $0 : nil }
   }
 
   /// The result of the session guarantee that `follows` implies, if it holds.
@@ -149,19 +150,31 @@ struct KeyChecks {
     return results.allSatisfy(\.conclusion.holds) ? results.first?.conclusion : nil
   }
 
-  /// Why the load on the hottest key of a new system is unchecked; `nil` if that load is small.
-  private func unknownLimit(on item: DataNode, share: Double) -> Conclusion? {
-    guard graph.description.isNew else { return nil }
-    if budgets[ObjectIdentifier(item)]?.contains(where: {
-      $0.kind == .hotKey && $0.status == .question
-    }) == true {
-      return .notShown(
-        "it depends on how long a write locks the row; set the `duration` of \(item.writers.labels)"
-      )
+  /// Compares the writes to the hottest key of a new system with a planning figure.
+  private func keyLoad(on item: DataNode, share: Double) -> Conclusion? {
+    let rate =
+      share * unique(item.writers).reduce(0) { $0 + (analysis.budgets.rates[$1.name]?.items ?? 0) }
+    guard isNew, rate > 0 else { return nil }
+    let load = "one key takes an estimated \(Unit.perSecond.text(rate)) of writes"
+    return rate < Self.busyKey
+      ? .met("\(load), against a planning figure of \(Unit.perSecond.text(Self.busyKey))")
+      : .notShown("\(load), and no limit is known for \(item.stores.labels)")
+  }
+
+  /// What ends the expired rows of a new system.
+  private func expiry(of item: DataNode, after lifetime: Duration) -> Conclusion? {
+    guard isNew else { return nil }
+    if item.value.pruned?.value == true { return .met("old rows are deleted (`pruned`)") }
+    if !item.stores.isEmpty, item.stores.allSatisfy(\.isCache) {
+      return .met("\(item.stores.labels) expires its entries")
     }
-    let rate = item.writers.compactMap(\.value.rate?.value.perSecond).reduce(0, +)
-    return share * rate < Self.busyKey
-      ? nil : .notShown("no limit is known for the load on one key of \(item.stores.labels)")
+    let ages = item.writers.compactMap { job -> (job: OperationNode, age: Duration)? in
+      guard case .poll(let polled, _) = job.plan.trigger, polled === item else { return nil }
+      return job.value.polls?.value.olderThan.map { (job, $0.value) }
+    }
+    guard let (job, age) = ages.min(by: { $0.age < $1.age }) else { return nil }
+    let reason = "\(job.label) ends the rows that are older than \(durationText(age.inSeconds))"
+    return age <= lifetime ? .met(reason) : .notShown(reason)
   }
 
   private func outline(_ topic: String, of node: Node) -> Conclusion? {
@@ -171,18 +184,31 @@ struct KeyChecks {
   private func convergence(of item: DataNode) -> Conclusion? {
     analysis.outlines[item.record.path].first(where: \.decidesConflicts)?.conclusion
       ?? passed(.convergence, by: item)
+      ?? item.home.flatMap {
+        isNew && $0.scheme.hasLeader && $0.value.per == nil
+          ? .met("the leader of \($0.label) orders all writes") : nil
+      }
   }
 
   /// Compares demand with capacity at the peak, for the subject that is closest to its limit.
-  private func capacity(_ path: [String], _ value: YAMLValue, _ kind: Budget.Kind, of nodes: [Node])
+  private func capacity(
+    _ path: [String], _ value: YAMLValue, _ kind: Budget.Kind, of nodes: [Node],
+    otherwise: Conclusion? = nil
+  )
     -> KeyResult?
   {
-    let all = unique(nodes).flatMap { budgets[ObjectIdentifier($0)] ?? [] }.filter {
-      $0.kind == kind && $0.status != .question && $0.bound != .expiry
+    let own = unique(nodes).flatMap { budgets[ObjectIdentifier($0)] ?? [] }.filter {
+      $0.kind == kind && $0.bound != .expiry
     }
+    let all = own.filter { $0.status != .question }
     guard
       let peak = all.filter({ $0.scenario == .peak }).max(by: { $0.utilization < $1.utilization })
-    else { return nil }
+    else {
+      let guess = isNew ? own.lazy.flatMap(\.basis.guesses).first : nil
+      return result(
+        path, value,
+        guess.map { .notShown("the spec omits \(code($0.path))") } ?? otherwise)
+    }
     let sum =
       "\(peak.unit.text(peak.demand.low)), against a limit of \(peak.unit.text(peak.limit.high))"
     guard peak.status != .over else {
@@ -193,8 +219,14 @@ struct KeyChecks {
     }
     // Another scenario can still exceed the limit, which a finding or an outline then addresses.
     if let over = all.first(where: { [.over, .absorbed].contains($0.status) }) {
-      return result(
-        path, value, over.scenario == .coldCache ? outline("cold-misses", of: over.subject) : nil)
+      let need =
+        "\(English.lowercasingFirst(over.condition)), it needs \(over.unit.text(over.demand.low))"
+      let excess: Conclusion =
+        over.status == .absorbed
+        ? .met("\(need), and a queue holds the excess")
+        : .notShown("\(need), against a limit of \(over.unit.text(over.limit.high))")
+      let outlined = over.scenario == .coldCache ? outline("cold-misses", of: over.subject) : nil
+      return result(path, value, outlined ?? (isNew ? excess : nil))
     }
     let estimate = peak.demand.missing.isEmpty ? "an estimated" : "at least"
     return KeyResult(path, value, .met("it needs \(estimate) \(sum)"))
@@ -208,13 +240,15 @@ struct KeyChecks {
     let found = nodes.flatMap { findings[$0.record.path] ?? [] }.filter {
       hazards.contains($0.rule.category) || hazards.contains($0.rule.id)
     }
-    guard !found.isEmpty else { return checked.map { KeyResult(path, value, $0) } }
+    let checked = checked ?? (isNew ? .notShown("no check covers it in this design") : nil)
+    guard let first = found.first else { return checked.map { KeyResult(path, value, $0) } }
     if let serious = found.first(where: { $0.rule.severity >= .high && !$0.isPresumed }) {
       return attributing(KeyResult(path, value, serious.refutation), to: serious)
     }
-    return checked.flatMap {
-      $0.holds ? nil : attributing(KeyResult(path, value, $0), to: found[0])
-    }
+    guard let checked, isNew || !checked.holds else { return nil }
+    let doubt = Conclusion.notShown("it depends on the finding \"\(first.quotedTopic)\"")
+    return attributing(
+      KeyResult(path, value, checked.status < .toImplement ? doubt : checked), to: first)
   }
 
   private func attributing(_ result: KeyResult, to finding: Finding?) -> KeyResult {
