@@ -43,7 +43,7 @@ package struct TargetDesign: Sendable {
   /// The subjects that need an outline only on these products, if the vendor-free design is approved.
   package internal(set) var productOutlines: [String] = []
   /// Why no product implements the approach, as a sentence. If there is a reason, the stores are vendor-free.
-  package internal(set) var noProductReason: String?
+  package internal(set) var noProductReason: String? { didSet { resetScore() } }
   /// Whether the stores are specified only by their replication algorithms, without products.
   package internal(set) var isVendorFree = false
   /// The search's result that the spec was written from; `nil` if no store was left to choose.
@@ -61,9 +61,9 @@ package struct TargetDesign: Sendable {
   }
 
   private mutating func resetScore() {
-    lazyScore = Once { [analysis, broken = candidate?.sketch.broken ?? []] in
-      Score(analysis, breaking: broken)
-    }
+    // A design that no product implements ranks below every design that can be deployed.
+    let broken = (candidate?.sketch.broken ?? []) + [noProductReason].compactMap(\.self)
+    lazyScore = Once { [analysis] in Score(analysis, breaking: broken) }
   }
 
   /// The target's defects, missed requirements and cost.

@@ -156,7 +156,7 @@ extension TargetDesign {
         && source.description.operations[shortfall.subject] != nil
         && !openFindings.contains { $0.subject.name == shortfall.subject }
     }
-    return score.flaws.filter { !$0.isFinding }.map(\.text)
+    return score.flaws.filter { !$0.isFinding && $0.text != noProductReason }.map(\.text)
       + (score.shortfalls.filter { $0.requirement == "team" }.map(\.reason)
       + inferred.map { "\(code($0.subject)) needs a stronger consistency model: \($0.reason)" })
       .map(MarkdownText.sentence)
