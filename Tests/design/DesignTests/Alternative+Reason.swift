@@ -24,7 +24,7 @@ extension Alternative {
       let isMissing = full.findings.contains { $0.rule.id == "required-product-missing" }
       return isMissing ? nil : "it uses \(product)"
     }
-    if let name = reason.firstMatch(of: #/^`([^`]+)` has /#)?.1 {
+    if let name = reason.firstMatch(of: #/(?:^|of its own: )`([^`]+)` has /#)?.1 {
       let store = full.facts.graph.store(String(name))
       let reads = store.flatMap {
         StoreProfile($0, in: full.facts, knowledge: full.knowledge).readLoad

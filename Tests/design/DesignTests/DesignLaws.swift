@@ -1,6 +1,7 @@
 import Analysis
 import Foundation
 import GeneratedSpecs
+import SystemModel
 import TestScale
 import Testing
 import YAMLDocument
@@ -126,8 +127,15 @@ struct DesignLaws {
   @Test(arguments: seeds) func `the reason for each rejection is true`(seed: Int) throws {
     let (given, design) = (RequirementsGenerator.spec(seed: seed), try Self.designs[seed].get())
     #expect(design.target.searched.count == 1 || !design.target.alternatives.isEmpty, "\(given)")
+    var winner = design.target.score
+    // The alternatives were ranked on the relaxed requirements, which the target then restores.
+    if design.target.isRestored {
+      let edits = design.target.resolutions.flatMap(\.edits).filter(\.isRequirement)
+      let settled = try #require(SpecEditor(design.target.analysis.facts.file).applying(edits))
+      winner = Score(try analyze(String(decoding: settled.files[0].bytes, as: UTF8.self)))
+    }
     for other in design.target.alternatives {
-      let refutation = other.refutation(given: design.target.score)
+      let refutation = other.refutation(given: winner)
       #expect(refutation == nil, "\(other.summary): \(other.reason)\n\(given)")
     }
   }
