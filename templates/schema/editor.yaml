@@ -181,7 +181,7 @@ words:
     learner: Holds data but does not vote.
     witness: Votes but holds no data.
     standby: Waits to take over.
-  guarantees.replication:
+  guarantees.replication: &replication
     none: The data is not replicated.
     async: A write is replicated after it is acknowledged.
     semi-sync: A write waits for at least one replica.
@@ -190,6 +190,7 @@ words:
     raft: A majority agrees on each write, using Raft.
     paxos: A majority agrees on each write, using Paxos.
     bft: More than two thirds of the nodes agree on each write, even if some are Byzantine.
+  store.replication: *replication
   guarantees.flush:
     each-write: Before the write is acknowledged.
     interval: Some time after the write is acknowledged.

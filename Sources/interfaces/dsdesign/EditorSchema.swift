@@ -81,11 +81,14 @@ struct EditorSchema {
   /// Suggests the known products but still accepts any string.
   private func suggestProducts(_ field: inout JSONObject) {
     let known: JSONValue = [
-      "enum": .array(products.map { .string($0.id) } + ["custom"]),
+      "enum": .array(
+        (products.map(\.id) + StoreKind.allCases.map(\.rawValue) + ["custom"]).map(JSONValue.string)
+      ),
       "enumDescriptions": .array(
-        products.map { .string("\($0.name): \($0.kind)") } + [
-          "Any other product. Declare its guarantees in the spec."
-        ]),
+        products.map { .string("\($0.name): \($0.kind)") }
+          + StoreKind.allCases.map { .string($0.summary) } + [
+            "Any other product. Declare its guarantees in the spec."
+          ]),
     ]
     field["anyOf"] = [known, ["type": field["type"] ?? "string"]]
   }

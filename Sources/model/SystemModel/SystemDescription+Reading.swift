@@ -94,6 +94,7 @@ extension SystemDescription {
     let merger = UseMerger(root, uses, reportingTo: &reader)
     let root = merger.root
     var description = readFields(root, by: &reader)
+    description?.expandStores(reportingTo: &reader)
     description?.blueprints = merger.blueprints
     let open = description?.questions.entries.filter { $0.value.isOpen(in: root) }
     description?.openQuestions = open ?? []

@@ -71,6 +71,7 @@ let fullDescription = """
       shards: 4
       failover: {mode: manual}
       guarantees: {reads: linearizable, writes: linearizable, isolation: serializable, replication: quorum, quorum: {read: 2, write: 2, replicas: 3}, flush: each-write, fails_over: majority, local_reads: false, bounded_clock: 500ms}
+      replication: quorum
       per: region
       backups: {every: 1h, restore_tested: true, restore_takes: 4h, point_in_time: true, isolated: true, at: [eu-west/a], monitored: true}
       latency: {read: {p50: 1ms}, write: {p50: 2ms}, flush: {p99: 10ms}}

@@ -141,7 +141,7 @@ enum Aliases {
       "retention",
     "the first entry of `replicas` is the leader, so list this location first there":
       "store.primary store.leader store.master store.writer",
-    "list the location of each replica: `replicas: [REGION/a, REGION/b, REGION/c]`":
+    "count all replicas with the leader, as in `replicas: 3`, or list them: `replicas: [REGION/a, REGION/b, REGION/c]`":
       "store.replication-factor store.standby store.standbys store.read-replicas",
     "omit it to have the replicas proposed; a store that you already run lists its own: `replicas: [REGION/a, REGION/b]`":
       "topology.nodes topology.replicas topology.replication-factor",

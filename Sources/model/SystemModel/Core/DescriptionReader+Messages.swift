@@ -84,7 +84,7 @@ extension DescriptionReader {
     let list = commaSeparated(key == "zones" ? Array(names) : names.map { "REGION/\($0)" })
     return switch key {
     case "zones": "list the zones by name instead of giving a count: `zones: [\(list)]`"
-    case "replicas", "runs_in":
+    case "runs_in":
       "list the location of each one instead of giving a count: `\(key): [\(list)]`, "
         + "with `topology: {regions: {REGION: {zones: [\(commaSeparated(names))]}}}`"
     default: "list the entries by name instead of giving a count, as in [a, b, c]"

@@ -118,8 +118,15 @@ extension YAMLEdit {
     var path: [String] = []
     var syntax = SystemDescription.syntax
     var reader = DescriptionReader(of: file)
-    for component in edit.components {
+    var components = edit.components
+    if edit.keys.dropFirst(2) == ["guarantees", "replication"],
+      node(at: edit.keys.prefix(2) + ["replication"]) != nil
+    {
+      components.remove(at: 2)
+    }
+    for component in components {
       let (name, node) = (component.name, node(at: path))
+      syntax = syntax.countedList ?? syntax
       // Treat `reads` and `writes` as maps, because only that form can hold per-item details.
       if case .either(let choices) = syntax, case .map(let details)? = choices.last,
         !details.records.isEmpty

@@ -166,6 +166,7 @@ package struct SpecTree: Hashable, Sendable {
           return .init(field.key, canonical(pair.value, field.syntax))
         })
     case .either(let choices):
+      if let list = syntax.countedList { return canonical(node, list) }
       // `reads` and `writes` become maps, and `calls` a list.
       if let details = choices.last, case .map = details, !details.records.isEmpty {
         return node.items?.isEmpty == true ? .map([]) : canonical(node, details)

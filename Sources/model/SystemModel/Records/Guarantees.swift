@@ -28,8 +28,9 @@ public struct Guarantees: Record {
     Field(
       "replication", \.replication, "How writes are replicated.",
       affects: [
-        .ordering, .survive, .availability, .exactlyOnce, .onPartition, .dataLoss, .recoveryTime,
-        .byzantine, .tolerateFaults,
+        .consistency, .ordering, .survive, .availability, .exactlyOnce, .onPartition, .dataLoss,
+        .recoveryTime,
+        .session, .byzantine, .tolerateFaults,
       ])
     Field("quorum", \.quorum, "Number of replicas that reads and writes wait for.", affects: [])
     Field(

@@ -7,6 +7,9 @@ public struct Store: Record {
   public var version: Stated<String>?
   public var settings: Stated<Settings>?
   public var replicas: StatedList<Replica> = .init()
+  /// The number of `replicas`, if the spec gives only that.
+  package var replicaCount: Stated<Int>?
+  var replication: Stated<Replication>?
   public var shards: Stated<Int>?
   public var failover: Stated<Failover>?
   public var guarantees: Stated<Guarantees>?
@@ -28,7 +31,8 @@ public struct Store: Record {
 
   public static let schema = RecordSchema<Store>("a store", main: "product") {
     Field(
-      "product", \.product, "Product name from the catalog, or `custom`.",
+      "product", \.product,
+      "Product name from the catalog; a kind of store: `sql`, `key-value`, `cache`, `queue` or `object-store`; or `custom`.",
       affects: [
         .consistency, .staleness, .ordering, .atomicity, .survive, .latency, .availability,
         .deadline, .exactlyOnce, .onPartition, .dataLoss, .recoveryTime, .session, .byzantine,
@@ -43,11 +47,19 @@ public struct Store: Record {
         .exactlyOnce, .onPartition, .dataLoss, .recoveryTime, .session, .tolerateFaults,
       ])
     Field(
-      "replicas", \.replicas,
-      "Replicas of the store, each given by its region or zone. If the product has a leader, it is the first replica unless a `role` says otherwise.",
+      "replicas", \.writtenReplicas,
+      "Replicas of the store, each given by its region or zone, or their number including the leader. If the product has a leader, it is the first replica unless a `role` says otherwise.",
       affects: [
         .survive, .latency, .availability, .onPartition, .dataLoss, .recoveryTime, .byzantine,
         .tolerateFaults, .residency, .budget,
+      ])
+    Field(
+      "replication", \.replication,
+      "How writes are replicated; short for `guarantees.replication`.",
+      affects: [
+        .consistency, .ordering, .survive, .availability, .exactlyOnce, .onPartition, .dataLoss,
+        .recoveryTime,
+        .session, .byzantine, .tolerateFaults,
       ])
     Field(
       "shards", \.shards, bounds: .atLeast(1), "Number of shards that the data is split into.",
@@ -107,6 +119,11 @@ public struct Store: Record {
       "Load that the store is known to sustain; it replaces the built-in planning figures.",
       affects: [])
     Field<Store>.embedding(\.run)
+  }
+
+  private var writtenReplicas: WrittenReplicas {
+    get { WrittenReplicas(list: replicas, count: replicaCount) }
+    set { (replicas, replicaCount) = (newValue.list, newValue.count) }
   }
 
   /// Whether each region or each zone has its own instance of the store.
