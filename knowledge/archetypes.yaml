@@ -44,6 +44,7 @@ layouts:
 
 # name      The name of a new store.
 # say       What such a store is without a product.
+# kind      The `product` of such a store without a vendor. If omitted, its replication option decides.
 # replication  The option of the topic `replication` that this kind always uses. If omitted, the topic decides.
 # offers    What data and queries can need. A product offers its own list and that of its archetype.
 #           transactions: atomic writes to any items. invariants: conditional writes or constraints. total-order: one
@@ -673,6 +674,7 @@ archetypes:
   coordination:
     name: coordinator
     say: a coordination store
+    kind: key-value
     replication: consensus
     offers: [transactions, invariants, total-order]
     envelope: {writes: 2k, size: 8GB}
@@ -690,6 +692,7 @@ archetypes:
   memory:
     name: memory
     say: an in-memory store
+    kind: cache
     replication: async-standby
     envelope: {size: 5TB}
     shard: {writes: 50k, reads: 100k, size: 50GB}
@@ -738,6 +741,13 @@ archetypes:
       - {<<: *replication-group, product: valkey}
       - {<<: *replication-group, store: *elasticache}
       - {<<: *replication-group, product: valkey, store: *elasticache}
+      - <<: *replication-group
+        product: valkey
+        store: *elasticache
+        layouts: {one-region: {settings: {AutomaticFailoverEnabled: true, MultiAZEnabled: true, Durability: sync}}}
+        called: {one-region: a cluster with synchronous durability}
+        sources: [{cite: elasticache-durability-change}]
+        terms: {all: {upgrade: "This needs Valkey 9.0 or later and TLS, and replaces the cluster's nodes."}}
   cdn:
     name: cdn
     replication: async-standby
@@ -753,6 +763,7 @@ archetypes:
   columns:
     name: warehouse
     say: a column store
+    kind: key-value
     replication: sync-standbys
     offers: [aggregates]
     shard: {writes: 200k, size: 20TB}
@@ -772,6 +783,7 @@ archetypes:
   search:
     name: index
     say: a search index
+    kind: key-value
     replication: async-standby
     role: search-index
     # One node holds several index shards, each of at most 50 GB.
@@ -790,6 +802,7 @@ archetypes:
   objects:
     name: files
     say: an object store
+    kind: object-store
     replication: consensus
     offers: [blob]
     role: blob
@@ -867,7 +880,7 @@ archetypes:
          called: {validators: a validator set with equal voting power}, stale: {ordered_reads: false}, sources: [{cite: comet}],
          terms: {all: {current_reads: ordered_reads}},
          needs: {all: [{title: An ABCI application beside each validator, nodes: 0}]}}
-      - {product: fabric, store: {settings: {orderer: BFT}, failover: {mode: automatic, timeout: 60s}}, backups: *snapshots, layouts: {validators: {}},
+      - {product: fabric, is: [self-hosted], store: {settings: {orderer: BFT}, failover: {mode: automatic, timeout: 60s}}, backups: *snapshots, layouts: {validators: {}},
          needs: {all: [{title: "endorsing peers, one for each organization", nodes: 4}]},
          notes: {all: [Use Fabric 3.0 or later for the BFT orderer.]}}
   device:
@@ -884,6 +897,7 @@ archetypes:
   queue:
     name: queue
     say: a message queue
+    kind: queue
     replication: consensus
     role: broker
     envelope: {writes: 3k}
@@ -929,6 +943,7 @@ archetypes:
   log:
     name: bus
     say: a partitioned log
+    kind: queue
     replication: consensus
     role: broker
     shard: {writes: 10k, write_bytes: 10MB}

@@ -3543,6 +3543,13 @@ memorydb:
   venue: documentation
   url: https://docs.aws.amazon.com/memorydb/latest/devguide/consistency.html
   checked: primary
+elasticache-durability-change:
+  short: Amazon ElastiCache, changing durability
+  authors: Amazon Web Services
+  title: Changing durability on an existing cluster
+  venue: ElastiCache user guide
+  url: https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/Durability.ChangingDurability.html
+  checked: primary
 elasticache-durable:
   short: Amazon ElastiCache, durability
   authors: Amazon Web Services

@@ -4,6 +4,7 @@ also: [dsql]
 kind: managed distributed SQL with lock-free snapshots and conflict detection at commit
 family: relational
 managed: only
+protocols: {paxos: a quorum journal}
 interface: postgresql
 # Its restore operation takes a backup, and no time.
 traits: [snapshot-backups-only]

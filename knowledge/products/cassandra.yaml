@@ -461,7 +461,9 @@ profiles:
         - say: read-your-writes + monotonic-reads
     why: Within one region, read and write quorums overlap in at least one replica.
     sources: [{cite: cass-dyn}]
-  - when: store.settings['serial_consistency'] == 'SERIAL' || store.region_count <= 1 && store.settings['serial_consistency'] == 'LOCAL_SERIAL'
+  - when: >-
+      store.settings['serial_consistency'] == 'SERIAL' ||
+      store.settings['serial_consistency'] == 'LOCAL_SERIAL' && (store.region_count <= 1 || store.has_one_writing_region)
     set: {writes: linearizable, conflicts: reject, loses_acknowledged: power-loss, minority_writes: refuse}
     why: >-
       Conditional writes use Paxos within a single partition. The guarantee holds only if no unconditional write touches
@@ -531,7 +533,7 @@ profiles:
     set: {reads: regular}
     why: Before 3.0.24, 3.11.10 and 4.0, serial reads and writes whose condition fails are not linearizable.
     sources: [{cite: cass-paxos}]
-  - when: store.region_count > 1 && store.settings['serial_consistency'] == 'LOCAL_SERIAL'
+  - when: store.region_count > 1 && !store.has_one_writing_region && store.settings['serial_consistency'] == 'LOCAL_SERIAL'
     set: {compare_and_set: "false"}
     why: >-
       Each region runs Paxos among its own replicas only, so two regions can both accept conflicting conditional writes.

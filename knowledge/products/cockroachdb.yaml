@@ -210,9 +210,9 @@ profiles:
   - when:
       - store.settings['survival_goal'] in ['zone', 'zone failure']
       - store.region_count > 1
-      - store.nodes > store.region_count + 1
+      - store.nodes > store.region_count + 1 && store.largest_region_voters >= 3
     set: {votes_in_one_region: true}
-    why: With the zone survival goal, all voting replicas of a table's rows are in its home region.
+    why: With the zone survival goal, all voting replicas of a table's rows are in its home region, if that has three nodes.
     sources: [{cite: crdb-surv}]
   - when: store.settings['survival_goal'] in ['region', 'region failure'] && store.region_count >= 3
     set:

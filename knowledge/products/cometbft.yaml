@@ -4,6 +4,7 @@ also: [tendermint]
 kind: Byzantine fault-tolerant replicated state machine
 family: ledger
 managed: none
+protocols: {bft: Tendermint}
 oldest: "0.34"
 voters: {least: "4", advised: "4 or more"}
 failover_takes: one more round, with each round 500 ms longer

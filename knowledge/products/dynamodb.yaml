@@ -5,6 +5,7 @@ kind: managed key-value store with one leader per partition
 family: key-value
 traits: [key-access-only]
 managed: only
+protocols: {paxos: Multi-Paxos}
 platform: aws
 failover_takes: managed
 capabilities:

@@ -4,6 +4,7 @@ also: [hlf]
 kind: permissioned ledger with an execute-order-validate architecture
 family: ledger
 managed: offered
+protocols: {bft: SmartBFT}
 oldest: "2.2"
 voters: {least: "3", advised: "5, or 4 for the Byzantine orderer"}
 failover_takes: 5 to 10 s

@@ -6,6 +6,7 @@ inherits: [default_storage_engine, binlog_format]
 kind: multi-primary relational database with certification-based replication
 family: relational
 managed: offered
+protocols: {paxos: virtual synchrony with certification}
 oldest: "10.4"
 voters: {least: "3", advised: "3"}
 failover_takes: 5 to 15 s

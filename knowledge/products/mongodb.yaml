@@ -4,6 +4,7 @@ also: [mongo, mongodb-atlas, percona-server-mongodb]
 kind: document store, run as a replica set with an elected primary
 family: document
 managed: offered
+protocols: {raft: a variant of Raft}
 oldest: "5.0"
 voters: {least: "3", advised: "3"}
 failover_takes: up to 12 s

@@ -4,6 +4,7 @@ also: [percona-server, mysql-server]
 kind: relational database with one primary (source)
 family: relational
 managed: offered
+protocols: {paxos: Group Replication}
 oldest: "8.0"
 voters: {least: "3", advised: "3"}
 failover_takes: handled by an external failover manager; 10 to 30 s with Group Replication

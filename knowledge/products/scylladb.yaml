@@ -399,7 +399,9 @@ profiles:
     set: {region_reads: read-your-writes + monotonic-reads}
     why: Within one region, read and write quorums overlap in at least one replica.
     sources: [{cite: scylla-cl}]
-  - when: store.settings['serial_consistency'] == 'SERIAL' || store.region_count <= 1 && store.settings['serial_consistency'] == 'LOCAL_SERIAL'
+  - when: >-
+      store.settings['serial_consistency'] == 'SERIAL' ||
+      store.settings['serial_consistency'] == 'LOCAL_SERIAL' && (store.region_count <= 1 || store.has_one_writing_region)
     set: {writes: linearizable, conflicts: reject, loses_acknowledged: power-loss, minority_writes: refuse}
     why: >-
       Conditional writes use Paxos within a single partition. The guarantee holds only if no unconditional write touches
@@ -453,7 +455,7 @@ profiles:
     set: {loses_acknowledged: "no"}
     why: A write is on disk on more than one replica when it is acknowledged.
     sources: [{cite: scylla-conf}]
-  - when: store.region_count > 1 && store.settings['serial_consistency'] == 'LOCAL_SERIAL'
+  - when: store.region_count > 1 && !store.has_one_writing_region && store.settings['serial_consistency'] == 'LOCAL_SERIAL'
     set: {compare_and_set: "false"}
     why: >-
       Each region runs Paxos among its own replicas only, so two regions can both accept conflicting conditional writes.

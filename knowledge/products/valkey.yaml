@@ -378,9 +378,11 @@ settings:
     meaning: Whether ElastiCache keeps acknowledged writes through a failover, in 9.0 and later.
     default: default
     values: [default, disabled, async, sync]
-    examples: [default]
-    fixed: true
-    sources: [{cite: elasticache-durable}]
+    examples: [default, sync]
+    cost: >-
+      each write waits for a log in several zones. An existing cluster needs cluster mode, TLS, Multi-AZ and a replica for
+      each shard, and the change replaces its nodes
+    sources: [{cite: elasticache-durable}, {cite: elasticache-durability-change}]
 tuning: [
   # Process, network and access
   port, bind, protected-mode, databases, timeout, "tcp-*", "tls-*", "unixsocket*", "io-threads*", hz, dynamic-hz,
@@ -594,6 +596,7 @@ profiles:
     sources: [{cite: redis-conf}]
   - when:
       - store.settings['service'] == 'elasticache' && store.settings['Durability'] == 'sync'
+      - "!known(store.version) || version_at_least(store.version, '9.0')"
       - store.settings['messaging'] != 'pub-sub' && store.region_count <= 1
     set: {reads: linearizable, writes: linearizable, isolation: serializable, replication: sync, flush: each-write,
       loses_acknowledged: "no", minority_writes: refuse, keeps_remote_copy: "true", restart_empties: "false"}

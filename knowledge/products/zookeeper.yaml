@@ -4,6 +4,7 @@ also: [zk]
 kind: coordination store, one ZAB ensemble
 family: coordination
 managed: offered
+protocols: {raft: ZAB}
 oldest: "3.4"
 voters: {least: "3", advised: "3 or 5"}
 failover_takes: seconds after a crash, 10 s or more if the leader is unresponsive

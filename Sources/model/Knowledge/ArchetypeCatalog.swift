@@ -1,3 +1,4 @@
+import SystemModel
 import YAMLDocument
 
 /// The building blocks of a design, from `knowledge/archetypes.yaml`.
@@ -144,7 +145,7 @@ package struct Archetype: Sendable {
     let properties: [Property]
 
     /// Whether the offering is a reference algorithm rather than a real product.
-    package var isVendorFree: Bool { id == "custom" }
+    package var isVendorFree: Bool { id == "custom" || StoreKind(rawValue: id) != nil }
 
     package func has(_ property: Property) -> Bool { properties.contains(property) }
 
@@ -173,6 +174,8 @@ package struct Archetype: Sendable {
   package let replication: String?
   /// A noun phrase that describes this kind of store without naming a product.
   package let phrase: String?
+  /// The `product` of such a store without a vendor, if it differs from that of its replication option.
+  package let storeKind: StoreKind?
   package let offers: [String]
   /// The maximum load to plan for the whole store.
   package let envelope: [LoadMeasure: Double]

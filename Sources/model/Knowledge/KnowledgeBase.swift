@@ -101,10 +101,14 @@ public struct KnowledgeBase: Sendable {
     product(called: name) ?? reference(to: name)?.product
   }
 
+  /// The names that are never in the catalog, so that looking them up loads no product.
+  private static let vendorFreeKeys =
+    ["custom"] + StoreKind.allCases.map { Product.key($0.rawValue) }
+
   func product(called name: String) -> Product? {
     let key = Product.key(name)
     if let index = productIndex[key] { return products[index] }
-    return key == "custom" ? nil : deferred?.product(key)
+    return Self.vendorFreeKeys.contains(key) ? nil : deferred?.product(key)
   }
 
   public func product(id: String) -> Product? {

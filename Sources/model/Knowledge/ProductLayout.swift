@@ -62,7 +62,11 @@ package struct ProductLayout: Sendable {
         spread(region, (count - index + voting.count - 1) / voting.count)
       } + regions.dropFirst(voting.count).flatMap { spread($0, 1, role: "learner") }
     default:
-      let copies = offering.copies.map { $0 + max(0, faults - 1) } ?? max(3, 2 * faults + 1)
+      var copies = offering.copies.map { $0 + max(0, faults - 1) } ?? max(3, 2 * faults + 1)
+      // A second standby would share a zone with the primary, and could be lost with it.
+      if offering.isVendorFree, offering.copies == 3, faults < 2, zones(regions[0]).count == 2 {
+        copies = 2
+      }
       let remote = shape.id == "remote-replicas" && offering.copies != nil ? 1 : copies
       return spread(regions[0], copies)
         + regions.dropFirst().flatMap {
@@ -80,13 +84,15 @@ extension ArchetypeCatalog {
   package func layouts(of product: Product, settings: [(name: String, value: String)])
     -> [ProductLayout]
   {
-    let offerings = archetypes.filter { $0.kind != .device }.flatMap { $0.upgrades + $0.products }
-      .filter { $0.id == product.id }
+    let hosted = archetypes.filter { $0.kind != .device }
+    let upgrades = hosted.flatMap(\.upgrades).filter { $0.id == product.id }
+    let products = hosted.flatMap(\.products).filter { $0.id == product.id }
     let fixed = product.settings.filter { setting in
       setting.isEngine
-        || setting.isFixed && offerings.contains { $0.settings[setting.names[0]] != nil }
+        || setting.isFixed
+          && (upgrades + products).contains { $0.settings[setting.names[0]] != nil }
     }
-    let own = offerings.filter { offering in
+    func isOwn(_ offering: Archetype.Offering) -> Bool {
       fixed.allSatisfy { setting in
         let current = settings.first { $0.name == setting.names[0] }?.value
         return
@@ -95,7 +101,9 @@ extension ArchetypeCatalog {
       }
     }
     return layouts.filter { !$0.isSingleNode && !$0.has(.homed) }.flatMap { shape in
-      own.first { $0.layouts[shape.id] != nil }.map { [ProductLayout($0, shape)] } ?? []
+      // Each upgrade is worth trying, because a later one can give stronger guarantees.
+      let own = [upgrades, products].map { $0.filter { isOwn($0) && $0.layouts[shape.id] != nil } }
+      return (own[0].isEmpty ? Array(own[1].prefix(1)) : own[0]).map { ProductLayout($0, shape) }
     }
   }
 }

@@ -1,3 +1,4 @@
+import SystemModel
 import YAMLDocument
 
 extension EntryReader {
@@ -49,11 +50,12 @@ extension EntryReader {
       node, of: "an archetype",
       known: [
         "name", "role", "offers", "envelope", "shard", "key_writes", "batch_above", "stale_by",
-        "covers", "products", "upgrades", "replication", "say",
+        "covers", "products", "upgrades", "replication", "say", "kind",
       ], required: ["name", "products"])
     return Archetype(
       id: id, storeName: text(parts["name"], "name") ?? id, role: text(parts["role"], "role"),
       replication: text(parts["replication"], "replication"), phrase: text(parts["say"], "say"),
+      storeKind: word(parts["kind"], "kind of store", as: StoreKind.self),
       offers: strings(parts["offers"]), envelope: figures(parts["envelope"]),
       shard: figures(parts["shard"]), keyWrites: figure(parts["key_writes"]),
       staleSeconds: figure(parts["stale_by"]) ?? 1,

@@ -13,7 +13,7 @@ extension EntryReader {
         "reports", "base", "defaults", "drop", "engines", "variants", "aliases", "versions",
         "recommend", "limits", "pooler", "platform", "interface", "traits", "snippets",
         "regions", "needs", "latency", "capabilities", "hazards", "harmless", "harmless_sources",
-        "inherits",
+        "inherits", "protocols",
       ],
       required: ["product", "name", "kind", "family", "managed"]
         + (node["base"] == nil ? ["profiles"] : []))
@@ -40,7 +40,8 @@ extension EntryReader {
     let parts = ProductParts(
       oldest: text(fields["oldest"], "oldest").flatMap { Version($0) },
       voters: voters(fields["voters"]),
-      failoverTakes: text(fields["failover_takes"], "failover_takes"), settings: settings,
+      failoverTakes: text(fields["failover_takes"], "failover_takes"),
+      protocols: Dictionary(pairs(fields["protocols"], "protocols")) { $1 }, settings: settings,
       profiles: list(fields["profiles"], "profiles").compactMap(profile),
       refuses: list(fields["refuses"], "refuses").compactMap { remark($0) },
       reports: list(fields["reports"], "reports").compactMap { remark($0) },

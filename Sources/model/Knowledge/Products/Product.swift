@@ -107,6 +107,8 @@ public final class Product: Sendable {
   public var voters: (least: String, advised: String)? { parts.voters }
   /// The typical failover time, as text.
   public var failoverTakes: String? { parts.failoverTakes }
+  /// The product's name for its protocol, by the replication method that the analysis models it as.
+  package var protocols: [String: String] { parts.protocols }
   /// The settings that are relevant to the analysis.
   public var settings: [ProductSetting] { parts.settings }
   /// The profiles, which are applied in order. A later matching profile overrides an earlier one.

@@ -3,6 +3,7 @@ struct ProductParts: Sendable {
   var oldest: Version?
   var voters: (least: String, advised: String)?
   var failoverTakes: String?
+  var protocols: [String: String] = [:]
   var settings: [ProductSetting] = []
   var profiles: [ProductProfile] = []
   var refuses: [ProductRemark] = []
@@ -52,6 +53,7 @@ struct ProductParts: Sendable {
     result.failoverTakes =
       failoverTakes ?? (dropped.sections.contains(.voters) ? nil : base.failoverTakes)
     result.voters = voters ?? (dropped.sections.contains(.voters) ? nil : base.voters)
+    result.protocols = base.protocols.merging(protocols) { $1 }
     result.pooler = pooler ?? base.pooler
     result.latency = latency ?? base.latency
     // `regions` and `needs` are not inherited, because they depend on who hosts the product.
