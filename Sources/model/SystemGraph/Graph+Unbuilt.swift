@@ -12,8 +12,18 @@ extension Graph {
         && data.contains(where: \.stores.isEmpty)
     }
     let databases = stores.filter { $0.isSourceOfTruth && !$0.data.isEmpty }
-    return data.contains { $0.stores.allSatisfy { $0.isBare && $0.value.product == nil } }
+    return data.contains { $0.stores.allSatisfy { $0.isBare && $0.value.vendorProduct == nil } }
       || !databases.isEmpty && databases.allSatisfy(\.isBare)
+  }
+
+  /// The stores that no data item, event, lock or component uses. There are none if the spec has no data.
+  package var unusedStores: [StoreNode] {
+    data.isEmpty
+      ? []
+      : stores.filter {
+        $0.data.isEmpty && $0.messaging.isEmpty && $0.guards.isEmpty && $0.neededBy.isEmpty
+          && $0.dependsOn.isEmpty
+      }
   }
 }
 

@@ -225,6 +225,9 @@ package final class StoreNode: ComponentNode, @unchecked Sendable {
   @usableFromInline let entry: Named<Store>
   @inlinable package var value: Store { _read { yield entry.value } }
   package var product: Product?
+  private let declaredKind: StoreKind?
+  /// The declared guarantees that the store's mechanism rules out, each with the reason.
+  package var refuted: [(fact: ProvidedFact, reason: String)] = []
   /// The store's settings, including defaults, under their documented names.
   package var settings: [(name: String, value: String)] = []
   package var provided = ProvidedFacts()
@@ -250,6 +253,7 @@ package final class StoreNode: ComponentNode, @unchecked Sendable {
 
   package init(_ store: Named<Store>, _ type: RecordType) {
     entry = store
+    declaredKind = store.value.kind
     allPlaces = store.value.replicas.values.map { $0.place.value }
     super.init(store.name, at: store.nameSpan, type, section: "stores")
   }
@@ -272,6 +276,7 @@ package final class StoreNode: ComponentNode, @unchecked Sendable {
 
   private init(linkedLike store: StoreNode, record: Expressions.Record) {
     entry = store.entry
+    declaredKind = store.declaredKind
     allPlaces = store.allPlaces
     product = store.product
     defaultRole = store.defaultRole
@@ -307,6 +312,20 @@ package final class StoreNode: ComponentNode, @unchecked Sendable {
     case .region?: Set(allPlaces.map(\.region)).count > 1
     case .zone?: Set(allPlaces).count > 1
     case nil: false
+    }
+  }
+
+  /// The kind of store, if the spec names one in place of a product.
+  package var kind: StoreKind? { product == nil ? declaredKind : nil }
+
+  package var family: ProductFamily? {
+    switch kind {
+    case .sql?: .relational
+    case .keyValue?: .keyValue
+    case .cache?: .cache
+    case .queue?: .queue
+    case .objectStore?: .object
+    case nil: product?.family
     }
   }
 

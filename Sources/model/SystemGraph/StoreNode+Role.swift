@@ -4,7 +4,7 @@ import SystemModel
 extension StoreNode {
   /// Returns the role that follows from the store's product, settings and data.
   func evidentRole(in graph: Graph) -> StoreRole {
-    switch product?.family {
+    switch family {
     case .queue?: return .broker
     case .object?: return .blob
     case .log? where data.isEmpty: return .broker
@@ -12,6 +12,9 @@ extension StoreNode {
       return .coordination
     case .keyValue? where data.isEmpty && messaging.isEmpty && !guards.isEmpty:
       return .coordination
+    case .cache?
+    where kind != nil && data.allSatisfy({ $0.stores.count > 1 || !$0.value.derivedFrom.isEmpty }):
+      return .cache
     default: break
     }
     guard messaging.isEmpty else { return .sourceOfTruth }

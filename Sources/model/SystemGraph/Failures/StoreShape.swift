@@ -77,6 +77,8 @@ package struct StoreShape: Hashable, Sendable {
   /// Whether failover relies on observers that have no location in the spec. They are assumed to be
   /// co-located with the replicas.
   package var hasUnplacedObservers: Bool
+  /// Whether a failover needs a majority of the nodes, among which the spec lists a witness.
+  package var needsWitnessMajority: Bool
   /// The locations of the detectors that trigger a failover; empty if unspecified.
   package var detectors: [Place]
   /// Whether more than half of `detectors` must agree.
@@ -163,6 +165,8 @@ package struct StoreShape: Hashable, Sendable {
     hasUnplacedObservers =
       provided[.failsOver] == "any-replica" && !isManagedService
       && !store.dependsOn.contains { ($0 as? StoreNode)?.role == .coordination }
+    needsWitnessMajority =
+      provided[.failsOver] == "majority" && store.nodes.voters.contains { !$0.holdsData }
     let watchers = store.watchedBy.map(\.value).filter { $0.onSuspect?.value == .failover }
     detectors = watchers.contains(where: \.runsIn.isEmpty) ? [] : watchers.flatMap(\.runsIn.values)
     needsDetectorQuorum = watchers.count == 1 && watchers[0].quorumOfObservers?.value == true
@@ -301,7 +305,7 @@ package struct StoreShape: Hashable, Sendable {
 }
 
 extension StoreNode {
-  package var isObjectStore: Bool { role == .blob || product?.family == .object }
+  package var isObjectStore: Bool { role == .blob || family == .object }
 }
 
 extension Failover {

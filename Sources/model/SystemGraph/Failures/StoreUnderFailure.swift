@@ -295,10 +295,13 @@ package struct StoreUnderFailure {
     guard isAutomatic, !leavesRegion || shape.regionMode != .manual || shape.mode == .manual else {
       return StoreOutcome(state: .unavailable)
     }
+    let voters = instance.voters.nodes
+    if shape.needsWitnessMajority, voters.count(where: isUp) * 2 <= voters.count {
+      return StoreOutcome(state: .unavailable)
+    }
     // Failover observers without a location are assumed to run on the voters, so failover is
     // uncertain if fewer than half survive. Half is enough, because a pair is assumed to have a
     // tiebreaker elsewhere.
-    let voters = instance.voters.nodes
     if shape.hasUnplacedObservers, voters.count(where: isUp) * 2 < voters.count {
       return StoreOutcome(state: .unknown, lacksMajority: true)
     }
@@ -399,6 +402,9 @@ package struct StoreUnderFailure {
     // If the store has leaders, only a leader can have writes that no other replica has.
     let isLeaderLost = lost.contains { shape.nodes[$0].leadsShard }
     let hasLeader = holders.contains { shape.nodes[$0].leadsShard }
+    if !shape.access.write.isAwaited, shape.loses != "process-crash" {
+      return !hasLeader || isLeaderLost ? .unreplicated : nil
+    }
     switch shape.loses {
     case "process-crash": return !hasLeader || isLeaderLost ? .unflushed : nil
     case "node-loss":

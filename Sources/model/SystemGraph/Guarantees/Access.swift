@@ -206,7 +206,9 @@ extension Access.Write {
     // Multi-writer replicas still need a majority for a conditional write.
     let needsConsensus =
       isConditional && provided.has(.multiWriter) && provided.has(.compareAndSet)
+    // If the writes are linearizable as configured, their quorum is already that of the consensus.
     if needsConsensus, method == .quorumWrite,
+      store.models(.writes)?.implies(.linearizable) != true,
       quorum.inRegion != nil || answers < store.majority.answers
     {
       (quorum.answers, quorum.least) = (store.majority.answers, store.majority.least)
@@ -220,7 +222,7 @@ extension Access.Write {
     }
     needsLargerSide =
       partitionBehavior == .refuses && provided.has(.multiWriter) && !scheme.isConsensus
-      && store.product?.managed != .only && store.isQuorumLocal(quorum)
+      && store.product?.managed != .only && store.isQuorumLocal(quorum) && quorum.inRegion == nil
   }
 
   private static func partitionBehavior(

@@ -25,9 +25,15 @@ extension StoreNode {
   /// Whether the store has a capability; `nil` if that is unknown.
   package func offers(_ name: Capability) -> Bool? { capability(name)?.isOffered }
 
+  /// Whether the store has no single leader that users can read from or fail over.
+  package var isLeaderless: Bool {
+    product == nil
+      ? provided.has(.multiWriter) || scheme.tolerance == .quorum : offers(.leader) == false
+  }
+
   /// Whether the product has no way to implement the guard.
   package func lacks(_ kind: GuardKind) -> Bool {
-    guard let product else { return false }
+    guard let product else { return kind == .rowLock && self.kind != nil && self.kind != .sql }
     // Count conditional writes as supported even if they are unsafe as configured. Other rules
     // report that.
     var hasConditions: Bool {

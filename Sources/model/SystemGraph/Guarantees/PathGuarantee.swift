@@ -22,7 +22,9 @@ package enum PathGuarantee {
     }
     if readsWritesFromOnlyCopy(operation) { common = common.join(ModelSet([.readYourWrites])) }
     // The application enforces causal order itself if the writes carry their dependencies.
-    if operation.plan.requirements.consistency?.value == .causal,
+    let isPinned =
+      operation.value.sessionBy?.value == .sticky && stores.allSatisfy { $0.kind != nil }
+    if operation.plan.requirements.consistency?.value == .causal || isPinned,
       operation.value.orderingBy?.value == .vector,
       operation.reads.allSatisfy({ $0.writers.allSatisfy { $0.value.orderingBy?.value == .vector } }
       )
@@ -210,6 +212,9 @@ package enum PathGuarantee {
     let isSentToReplica = operation.access(to: store).read.isSentToReplica
     switch operation.value.readsFrom?.value {
     case .cache? where store.role != .cache: return ModelSet([.eventual])
+    case .leader? where store.derives(\.reads) && store.scheme.tolerance == .leaderBased:
+      // A primary has every write, whichever replica serves the other reads.
+      return operation.models(.writes, of: store)
     case .nearest? where isSentToReplica, .follower? where isSentToReplica:
       // Routing reads away from the leader implies several replicas, even if they are not listed.
       guard store.nodes.nodes.count != 1, reads.implies(.regular) else { return reads }
@@ -353,6 +358,7 @@ package enum PathGuarantee {
             && !$0.provided.has(.multiWriter)
         }:
       [.monotonicReads]
+    case .leader? where operation.readsWithoutLeader: nil
     case .leader?, .position?, .sticky?: [.readYourWrites, .monotonicReads]
     default: operation.plan.overlaysOwnWrites ? [.readYourWrites] : nil
     }
@@ -363,6 +369,13 @@ extension OperationNode {
   /// Whether reads go to a replica other than the leader.
   package var readsFromNonLeader: Bool {
     [.follower, .nearest, .cache].contains(value.readsFrom?.value)
+  }
+
+  /// Whether it reads a store that is declared to have quorums in place of a leader.
+  package var readsWithoutLeader: Bool {
+    readStores.contains {
+      $0.product == nil && $0.scheme.tolerance == .quorum
+    }
   }
 
   /// The value of a store's fact under this operation's own settings.
@@ -395,6 +408,12 @@ extension OperationNode {
 }
 
 extension StoreNode {
+  /// Whether a guarantee follows from the store's mechanism alone, without a profile or a declaration.
+  package func derives(_ guarantee: KeyPath<Guarantees, Stated<ModelName>?>) -> Bool {
+    product == nil && value.guarantees?.value[keyPath: guarantee] == nil
+      && scheme.replication != nil
+  }
+
   /// Returns the consistency models that a fact names, or `nil` if the fact is unknown or does not
   /// name a model.
   package func models(_ fact: ProvidedFact) -> ModelSet? { provided.models(fact) }

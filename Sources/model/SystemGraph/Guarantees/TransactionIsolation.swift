@@ -85,7 +85,10 @@ enum TransactionIsolation {
   /// transactions are aborted (Ports and Grittner 2012, §3.3).
   private static func preservesRealTimeOrder(_ store: StoreNode, _ operation: OperationNode) -> Bool
   {
-    guard store.product?.family == .relational, store.scheme.tolerance == .leaderBased,
+    let isOneServer =
+      store.kind == nil
+      ? store.scheme.tolerance == .leaderBased : store.value.shards?.value ?? 1 == 1
+    guard store.family == .relational, isOneServer,
       store.provided.flag(.multiWriter) == false, !store.provided.has(.splitsItself),
       !store.provided.has(.partLeaders), !operation.readsFromNonLeader,
       operation.models(.reads, of: store)?.implies(.linearizable) == true
