@@ -302,8 +302,8 @@
   for: store
   let:
     relies_on_a_bound: >-
-      store.known_product ? known(store.guarantees.bounded_clock) && store.clock_bound : !(store.replication
-      in ['none', 'async'])
+      store.known_product || store.kind != '' ? known(store.guarantees.bounded_clock) && store.clock_bound
+      : !(store.replication in ['none', 'async'])
   when:
     - relies_on_a_bound
     - store.guarantees.bounded_clock > duration('0s')

@@ -283,8 +283,9 @@
   when:
     - data.conflict == 'merge' && data.type == 'register'
     - data.changes_apart
-    - none: data.stores.exists(s, s.conflicts in ['merge', 'siblings'])
-  unless: data.writers.all(w, known(w.commutative) && w.commutative)
+    - none: data.stores.exists(s, known(s.conflicts) && s.conflicts in ['merge', 'siblings'])
+  # Version vectors keep concurrent values as siblings, which the reader merges.
+  unless: data.writers.all(w, known(w.commutative) && w.commutative || known(w.ordering_by) && w.ordering_by == 'vector')
   message: >-
     Conflicts on {data.name} are supposed to be merged, but a single value has no built-in merge, so one of two
     differing values is lost.

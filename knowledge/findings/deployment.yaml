@@ -381,6 +381,13 @@
   when:
     - store.is_deployed_as_one_instance
     - store.role != 'cache'
+  # A restore is fast enough if the requirements say so, or if hardly a request arrives while it runs.
+  unless: >-
+    known(store.backups.taken) && store.backups.taken && size(store.operations) > 0 &&
+    store.operations.all(o, !known(o.requirements.survive) && (
+    known(o.requirements.recovery_time) ? o.requirements.recovery_time >= duration('1h')
+    : known(o.requirements.availability) ? o.requirements.availability <= 0.995
+    : known(o.rate) && o.rate * 60.0 <= 1.0))
   unless_found: [spof]
   harm: >-
     One machine failure takes {store.name} down.
@@ -406,6 +413,10 @@
       - {topology: {regions: {r: {zones: [a, b, c]}}}, stores: {db: {product: postgresql, replicas: [r], deployment: single-host}}}
       - {topology: {regions: {r: {zones: [a, b, c]}}}, stores: {db: {product: postgresql, replicas: [r, r], deployment: cluster}}}
       - {topology: {regions: {r: {zones: [a, b, c]}}}, stores: {db: {product: postgresql, replicas: [r]}}}
+      - topology: {regions: {r: {zones: [a, b, c]}}}
+        stores: {db: {product: postgresql, replicas: [r], deployment: cluster, backups: {every: 1d}}}
+        data: {notes: {store: db}}
+        operations: {save: {writes: [notes], requirements: {availability: 99%}}}
 
 - id: single-instance-cache
   title: "Single point of failure: the cache runs one instance"

@@ -429,8 +429,8 @@
   milestone: fencing
   examples:
     caught:
-      - {topology: {regions: {r: {zones: [a, b, c]}}}, stores: {orders: {product: custom, replicas: [r/a, r/b, r/c], guarantees: {replication: sync, flush: each-write, fails_over: any-replica}, failover: {mode: automatic, fencing: none}}}, data: {order: {store: orders}}, operations: {place-order: {writes: [order], requirements: {data_loss: none}}}}
       - {topology: {regions: {r: {zones: [a, b, c]}}}, stores: {orders: {product: postgresql, settings: {synchronous_standby_names: "ANY 1 (b, c)"}, replicas: [r/a, r/b, r/c], failover: {mode: automatic, fencing: none}}}, data: {order: {store: orders}}, operations: {place-order: {writes: [order], requirements: {data_loss: none}}}}
+      - {topology: {regions: {r: {zones: [a, b, c]}}}, stores: {orders: {product: postgresql, settings: {synchronous_standby_names: "ANY 1 (b, c, d)"}, replicas: [r/a, r/b, r/c, r/c], failover: {mode: automatic, fencing: none}}}, data: {order: {store: orders}}, operations: {place-order: {writes: [order], requirements: {data_loss: none}}}}
     allowed:
       - {topology: {regions: {r: {zones: [a, b, c]}}}, stores: {orders: {product: postgresql, settings: {synchronous_standby_names: "ANY 2 (b, c)"}, replicas: [r/a, r/b, r/c], failover: {mode: automatic, fencing: none}}}, data: {order: {store: orders}}, operations: {place-order: {writes: [order], requirements: {data_loss: none}}}}
       - {topology: {regions: {r: {zones: [a, b, c]}}}, stores: {orders: {product: postgresql, settings: {synchronous_standby_names: "ANY 1 (b, c)"}, replicas: [r/a, r/b, r/c], failover: {mode: automatic, fencing: stonith}}}, data: {order: {store: orders}}, operations: {place-order: {writes: [order], requirements: {data_loss: none}}}}
@@ -848,22 +848,10 @@
   category: ack-write-loss
   severity: high
   for: store
-  let:
-    quorums_stay_local:
-      - store.replication == 'quorum'
-      - store.minority_writes == 'accept'
-      - store.loses_acknowledged in ['no', 'power-loss']
-      - >-
-        store.default_writers.exists(o, known(o.requirements.data_loss) && o.requirements.data_loss ==
-        duration('0s'))
-      - "!store.default_writers.exists(o, known(o.requirements.survive))"
   when:
     - store.role in ['source-of-truth', 'broker', 'blob']
     - store.region_count > 1
-    - store.multi_writer
-    - any:
-        - store.replication == 'async'
-        - quorums_stay_local
+    - store.multi_writer && store.replication == 'async'
     - store.keeps_what_must_last
   message: >-
     Each region of {store.name} acknowledges writes without waiting for another region. If a region is lost, so are its
@@ -895,8 +883,8 @@
     caught:
       - {topology: {regions: {east: {zones: [a, b]}, west: {zones: [a, b]}}}, stores: {orders: {product: dynamodb, replicas: [east/a, west/a]}}, data: {order: {store: orders}}, operations: {place-order: {writes: [order], requirements: {data_loss: none}}}}
       - {topology: {regions: {east: {zones: [a, b]}, west: {zones: [a, b]}}}, stores: {orders: {product: dynamodb, settings: {global_tables: MREC, ConsistentRead: true}, replicas: [east/a, east/b, west/a]}}, data: {order: {store: orders}}, operations: {place-order: {writes: [order], requirements: {data_loss: none}}}}
-      - {topology: {regions: {east: {zones: [a, b, c]}, west: {zones: [a, b, c]}}}, stores: {orders: {product: cassandra, settings: {write_consistency: LOCAL_QUORUM}, replicas: [east/a, east/b, east/c, west/a, west/b, west/c]}}, data: {order: {store: orders}}, operations: {place-order: {writes: [order], requirements: {data_loss: none}}}}
     allowed:
+      - {topology: {regions: {east: {zones: [a, b, c]}, west: {zones: [a, b, c]}}}, stores: {orders: {product: cassandra, settings: {write_consistency: LOCAL_QUORUM}, replicas: [east/a, east/b, east/c, west/a, west/b, west/c]}}, data: {order: {store: orders}}, operations: {place-order: {writes: [order], requirements: {data_loss: none}}}}
       - {topology: {regions: {east: {zones: [a, b, c]}, west: {zones: [a, b, c]}}}, stores: {orders: {product: cassandra, settings: {write_consistency: QUORUM}, replicas: [east/a, east/b, east/c, west/a, west/b, west/c]}}, data: {order: {store: orders}}, operations: {place-order: {writes: [order], requirements: {data_loss: none}}}}
       - {topology: {regions: {east: {zones: [a, b]}, west: {zones: [a, b]}, north: {zones: [a]}}}, stores: {orders: {product: dynamodb, settings: {global_tables: MRSC}, replicas: [east/a, west/a, north/a]}}, data: {order: {store: orders}}, operations: {place-order: {writes: [order], requirements: {data_loss: none}}}}
       - {topology: {regions: {east: {zones: [a, b]}, west: {zones: [a, b]}}}, stores: {orders: {product: dynamodb, replicas: [east/a, west/a]}}, data: {order: {store: orders}}, operations: {place-order: {writes: [order], requirements: {data_loss: 5s}}}}

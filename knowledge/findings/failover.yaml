@@ -169,7 +169,7 @@
   when:
     - store.nodes > 1
     - store.multi_writer
-    - store.conflicts == 'reject'
+    - known(store.conflicts) && store.conflicts == 'reject'
     - store.minority_writes == 'accept'
   message: >-
     {store.name} is configured to keep running without a quorum. During a network partition, both sides accept writes,

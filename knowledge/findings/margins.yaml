@@ -418,7 +418,7 @@
   milestone: replication
   examples:
     caught:
-      - stores: &local {kv: {product: custom, guarantees: {replication: raft, writes: linearizable, fails_over: majority, local_reads: true}}}
+      - stores: &local {kv: {product: custom, guarantees: {replication: raft, reads: linearizable, fails_over: majority, local_reads: true}}}
         data: &entries {entry: {store: kv}}
         operations: &get {get: {reads: [entry], requirements: {consistency: linearizable}}}
       - stores: {kv: {product: custom, guarantees: {replication: paxos, reads: linearizable, writes: linearizable, local_reads: true}}}

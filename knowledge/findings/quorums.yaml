@@ -220,6 +220,8 @@
     - store.is_original && store.nodes > 2 && store.spans_zones
     - store.writers.exists(o, o.must_survive_zone)
     - store.replication == 'sync' && !store.falls_back && !all_must_answer
+    # A witness lets either node of a pair continue without the other.
+    - store.known_product || store.data_copies > 2 || !known(store.fails_over) || store.fails_over != 'majority'
     - store.data_copies > 1 && store.write_quorum > 1 && left_without_a_zone < store.write_quorum
   message:
     - if: store.data_copies < store.voters
@@ -949,8 +951,8 @@
     - none: has_a_standby
     - loss in ['node', 'zone'] || known(loss) && known(operation.requirements.recovery_time)
   unless: >-
-    loss == 'region' && operation.requirements.recovery_time >= duration('15m') &&
-    (people_switch_region || !operation.gaps.exists(g, g in ['survive', 'recovery_time']))
+    known(operation.requirements.recovery_time) && !operation.gaps.exists(g, g in ['survive', 'recovery_time']) ||
+    loss == 'region' && operation.requirements.recovery_time >= duration('15m') && people_switch_region
   unless_found: [spof, quorum-shared-domain, too-few-replicas, even-voters, hidden-site-dependency, recovery-time-infeasible, failover-untested]
   harm:
     - if: size(operation.stopping_components) > 0

@@ -7,7 +7,7 @@
   severity: high
   for: store
   when:
-    - "!store.known_product"
+    - "!store.known_product && store.kind == ''"
     - known(store.product) && store.product.lowerAscii() != 'custom'
     - "!known(store.guarantees.replication) && !known(store.guarantees.flush)"
     - "!known(store.guarantees.reads) && !known(store.guarantees.writes) && !known(store.guarantees.isolation)"
@@ -31,4 +31,5 @@
       - stores: {db: {product: "postgres:16"}}
       - stores: {db: {product: ourbase, guarantees: {replication: async}}}
       - stores: {db: {product: custom}}
+      - stores: {db: {product: sql}}
       - stores: {db: {}}

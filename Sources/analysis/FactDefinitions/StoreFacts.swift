@@ -44,6 +44,19 @@ package enum StoreFacts {
       .bool($0.node.product != nil)
     },
     .init(
+      "kind", .string,
+      "The kind of store, such as `sql`, if the spec names one in place of a product; otherwise empty."
+    ) {
+      .string($0.node.kind?.rawValue ?? "")
+    },
+    .init(
+      "has_one_writing_region", .bool,
+      "It holds data, and `written_in` confines all of its writes to one region."
+    ) {
+      let regions = $0.node.data.map(\.writingRegions)
+      return .bool(!regions.contains([]) && Set(regions.joined()).count == 1)
+    },
+    .init(
       "is_service", .bool,
       "It is a managed service of the catalog, so users choose neither its tools nor its timers."
     ) {
@@ -205,9 +218,9 @@ package enum StoreFacts {
     hazard(.keepsRemoteCopy, "Acknowledged data is in remote storage, which outlives every node."),
     .init(
       "is_leaderless", .bool,
-      "Whether the product is known to have no leader that users can see or fail over.",
+      "Whether the store is known to have no leader that users can see or fail over.",
       from: .requirements
-    ) { .bool($0.node.offers(.leader) == false) },
+    ) { .bool($0.node.isLeaderless) },
     .init(
       "failover_tool", .string,
       "What automates the product's failover; empty if the catalog names nothing.",
@@ -497,8 +510,7 @@ package enum StoreFacts {
       .count($0.node.nodes.largestGroup { $0.description })
     },
     .init(
-      "largest_region_voters", .int, "The largest number of voters in any one region.",
-      from: .requirements
+      "largest_region_voters", .int, "The largest number of voters in any one region."
     ) {
       .count($0.node.nodes.largestGroup { $0.region })
     },

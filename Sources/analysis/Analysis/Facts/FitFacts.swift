@@ -56,7 +56,7 @@ struct FitFacts {
         load.isEmpty ? nil : store.product.flatMap { knowledge.archetypes.archetype(of: $0.id) }
       let tightest = tightest(store, load, archetype)
       let values: [Value] = [
-        .string(store.product?.family.rawValue ?? ""), .string(store.product?.platform ?? ""),
+        .string(store.family?.rawValue ?? ""), .string(store.product?.platform ?? ""),
         .bool(store.product?.managed == Hosting.none),
         .bool(archetype.map(Self.hasSinglePrimary) ?? false), .double(tightest?.factor ?? 0),
         .string(tightest?.text ?? ""), .string(tightest?.measure.rawValue ?? ""),

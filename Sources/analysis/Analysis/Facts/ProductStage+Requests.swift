@@ -77,7 +77,7 @@ extension ProductStage {
         repeating: .stated(span ?? operation.span), count: own.record.values.count)
       own.settings = settings
       own.provided = provided
-      applyGuarantees(own)
+      Mechanism(store: own).apply()
       // The store's isolation level applies only to operations that do not request one.
       if operation.level(at: product) != nil { own.provided[.isolation] = provided[.isolation] }
       own.scheme = scheme(of: own)

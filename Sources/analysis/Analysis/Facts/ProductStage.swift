@@ -98,7 +98,7 @@ struct ProductStage: @unchecked Sendable {
   }
 
   private func finish(_ store: StoreNode) {
-    applyGuarantees(store)
+    Mechanism(store: store).apply()
     store.scheme = scheme(of: store)
   }
 
@@ -135,96 +135,6 @@ struct ProductStage: @unchecked Sendable {
       let value = fact.compute(Located(node: store, graph: graph))
       if !value.isUnknown { store.record.values[fact.place] = value }
     }
-  }
-
-  func applyGuarantees(_ store: StoreNode) {
-    guard let guarantees = store.value.guarantees?.value else { return }
-    var stated = ProvidedFacts()
-    for entry in guarantees.facts { stated[entry.fact] = entry.stated.value }
-    // Infer when acknowledged writes can be lost only if the product's profile does not say, or if
-    // the spec declares a different replication method or flush policy than the profile.
-    let differs = [ProvidedFact.replication, .flush].contains { fact in
-      stated[fact].map { $0 != store.provided[fact] } ?? false
-    }
-    store.provided.merge(stated)
-    if store.provided[.losesAcknowledged] == nil || differs, let loss = lossOf(store) {
-      store.provided[.losesAcknowledged] = loss
-    }
-    inferMissing(store)
-  }
-
-  /// Returns the kind of failure that can lose acknowledged writes, given the replication method
-  /// and flush policy. Returns `nil` if those two facts do not determine it.
-  private func lossOf(_ store: StoreNode) -> String? {
-    let replication = store.provided[.replication]
-    switch (replication, store.provided[.flush]) {
-    case ("async", _): return "failover"
-    case ("semi-sync", _): return "failover"
-    case ("none", let flush):
-      if store.nodes.nodes.count > 1, store.provided[.failsOver] == "any-replica" {
-        return "failover"
-      }
-      return flush == "none"
-        ? "process-crash" : flush == "interval" ? "power-loss" : flush == nil ? nil : "node-loss"
-    case ("sync", let flush), ("quorum", let flush), ("raft", let flush), ("paxos", let flush),
-      ("bft", let flush):
-      if replication == "quorum", !quorumsOverlap(store) { return "node-loss" }
-      return flush == nil ? nil : flush == "each-write" ? "no" : "power-loss"
-    default: return nil
-    }
-  }
-
-  private func quorumsOverlap(_ store: StoreNode) -> Bool {
-    guard let write = store.count(.writeQuorum) else { return true }
-    return write > 1 || store.nodes.nodes.count < 2
-  }
-
-  /// Infers facts from the replication scheme alone, for stores that are not in the catalog.
-  private func inferMissing(_ store: StoreNode) {
-    func assume(_ fact: ProvidedFact, _ value: String) {
-      if store.provided[fact] == nil { store.provided[fact] = value }
-    }
-    switch store.provided[.replication] {
-    case "raft", "paxos", "bft":
-      assume(.multiWriter, "false")
-      assume(.conflicts, "none")
-      assume(.failsOver, "majority")
-      assume(.minorityWrites, "refuse")
-      if store.provided[.replication] == "bft" { assume(.byzantine, "true") }
-      assume(.writeQuorum, "majority")
-    case "quorum":
-      if let writes = store.models(.writes) {
-        assume(.multiWriter, writes.implies(.linearizable) ? "false" : "true")
-      }
-      // A side of a partition accepts writes if it has a quorum of its own.
-      if store.product == nil, store.provided.has(.multiWriter) {
-        assume(.minorityWrites, "accept")
-      }
-    case "async" where hasSeveralLeaders(store):
-      assume(.multiWriter, "true")
-      assume(.minorityWrites, "accept")
-    case "sync", "semi-sync", "async", "none":
-      assume(.multiWriter, "false")
-      assume(.conflicts, "none")
-    default: break
-    }
-    if store.provided[.replication] != nil {
-      assume(.byzantine, store.provided[.replication] == "bft" ? "true" : "false")
-    }
-    func isTransactional(_ models: ModelSet) -> Bool {
-      models.models.contains { $0.family == .transactional }
-    }
-    if let models = store.models(.isolation) ?? store.models(.writes) {
-      assume(.transactions, isTransactional(models) ? "true" : "false")
-    }
-    if store.models(.writes)?.implies(.linearizable) == true { assume(.compareAndSet, "true") }
-  }
-
-  /// Whether several leaders accept writes to the same item. If writes are linearizable, each
-  /// leader is assumed to own a separate shard.
-  private func hasSeveralLeaders(_ store: StoreNode) -> Bool {
-    store.product == nil && store.models(.writes)?.implies(.linearizable) != true
-      && store.nodes.nodes.count { $0.role == .leader } > 1
   }
 
   func scheme(of store: StoreNode) -> StoreNodes.Scheme {

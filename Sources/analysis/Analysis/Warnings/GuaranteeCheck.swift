@@ -5,20 +5,33 @@ import SystemGraph
 import SystemModel
 import TextFormatting
 
-/// Warns about `guarantees` that contradict what a store's stated `settings` provide.
+/// Warns about `guarantees` that contradict a store's stated `settings` or its mechanism.
 package enum GuaranteeCheck {
   /// Returns a warning for each contradiction in `spec`, which must have no errors.
   package static func diagnostics(
     _ spec: SystemDescription, in file: SourceFile, knowledge: KnowledgeBase
   ) -> [Diagnostic] {
-    guard spec.stores.contains(where: { $0.value.guarantees != nil && $0.value.settings != nil })
-    else { return [] }
+    let hasClaims = spec.stores.contains { store in
+      store.value.guarantees.map {
+        store.value.settings != nil || $0.reads != nil || $0.writes != nil || $0.isolation != nil
+      } == true
+    }
+    guard hasClaims else { return [] }
     let facts = Analyzer(knowledge: knowledge).guarantees(of: spec, in: file)
     let stage = ProductStage(knowledge: knowledge, base: facts, graph: facts.graph)
     return facts.graph.stores.flatMap { store -> [Diagnostic] in
-      guard let guarantees = store.value.guarantees?.value,
-        let provided = stage.configuration(of: store)?.settle().outcome.facts
-      else { return [] }
+      guard let guarantees = store.value.guarantees?.value else { return [] }
+      guard let provided = stage.configuration(of: store)?.settle().outcome.facts else {
+        return guarantees.facts.compactMap { fact, stated in
+          store.refuted.first { $0.fact == fact }.map {
+            Diagnostic(
+              .warning,
+              "the replication of '\(store.name)' cannot provide \(stated.value) \(fact.rawValue)",
+              at: SourceLocation(file: file, span: stated.span), label: "ignored",
+              help: "\($0.reason); correct the one that is wrong")
+          }
+        }
+      }
       return guarantees.facts.compactMap { fact, stated in
         guard let actual = provided[fact], contradicts(stated.value, actual),
           case let settings = statedSettings(deciding: fact, of: store), !settings.isEmpty

@@ -72,7 +72,7 @@ public struct SettingCheck {
     _ description: SystemDescription, in file: SourceFile, knowledge: KnowledgeBase
   ) -> [Diagnostic] {
     description.stores.entries.compactMap { entry in
-      guard let product = entry.value.product, product.value.lowercased() != "custom",
+      guard let product = entry.value.vendorProduct, product.value.lowercased() != "custom",
         knowledge.product(named: product.value) == nil
       else { return nil }
       let near = Spelling.nearest(

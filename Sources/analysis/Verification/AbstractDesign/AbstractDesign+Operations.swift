@@ -146,6 +146,7 @@ extension AbstractDesign {
     var statesIsolation = false
     var readsFrom: ReadTarget?
     var sessionBy: SessionKind?
+    var readsWithoutLeader = false
     /// Whether the operation's settings choose the read level of a leaderless store, which has no
     /// primary to read from.
     var choosesReadLevel = false

@@ -104,7 +104,10 @@ extension DesignReader {
     operation.guardKind = plan.guardKind.value
     operation.statesIsolation = node.requestedIsolation != nil
     operation.readsFrom = stated.readsFrom?.value
-    operation.sessionBy = stated.sessionKind?.value
+    operation.readsWithoutLeader = node.readsWithoutLeader
+    operation.sessionBy = stated.sessionKind.flatMap {
+      $0.value == .leader && node.readsWithoutLeader ? nil : $0.value
+    }
     operation.choosesReadLevel =
       stated.settings != nil && node.readStores.allSatisfy { $0.scheme.tolerance == .quorum }
     let lock = plan.lock.value.flatMap { spec.coordination.position(of: $0.name) }

@@ -54,11 +54,11 @@ extension DesignReader {
       let own = StoreFacts(record, isRegional: node.isRegional)
       var store = AbstractDesign.Store(name: entry.name, product: product?.id, isDeclared: true)
       store.role = record.text("role").flatMap(StoreRole.init) ?? .sourceOfTruth
-      store.isRelational = product?.family == .relational
+      store.isRelational = node.family == .relational
       store.offersUniqueIndex = node.offers(.uniqueConstraints) ?? store.isRelational
       store.lacksRowLocks = node.lacks(.rowLock)
       store.lacksConditionalWrites = node.lacks(.compareAndSet)
-      store.isLeaderless = node.offers(.leader) == false
+      store.isLeaderless = node.isLeaderless
       store.lacksOutbox = node.offers(.outbox) == false
       if record.flag("transactions") == false {
         store.transactions = .unsupported
@@ -140,6 +140,18 @@ extension DesignReader {
     if own.showsWritesLate { access.readsLag = true }
     let target = operation.readsFrom?.value
     access.seesWritesInRegion = own.seesWritesInRegion && (target == nil || target == .leader)
+    if access.seesWritesInRegion, !own.showsWritesLate,
+      isInWritersRegion(node, of: facts.graph.stores[index])
+    {
+      (access.readsLag, access.lagIsDefault) = (false, false)
+    }
     return access
+  }
+
+  /// Whether the operation and all writers of what it reads from a store run in one and the same region.
+  private func isInWritersRegion(_ node: OperationNode, of store: StoreNode) -> Bool {
+    let writers = node.reads.filter { $0.stores.contains(identical: store) }.flatMap(\.writers)
+    let origins = ([node] + writers).map(\.origins)
+    return !origins.contains([]) && Set(origins.joined().map(\.region)).count == 1
   }
 }

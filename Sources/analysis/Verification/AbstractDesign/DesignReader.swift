@@ -31,7 +31,7 @@ struct DesignReader: Sendable {
   static func changesFacts(_ edit: SpecEdit, of design: AbstractDesign) -> Bool {
     let keys = edit.components
     if keys.count == 2 || keys[0] == .key("data") || keys.contains(.key("settings"))
-      || keys.last == .key("isolation")
+      || keys.contains(.key("guarantees")) || keys.last == .key("isolation")
     {
       return true
     }

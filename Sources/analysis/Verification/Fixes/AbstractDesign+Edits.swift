@@ -102,7 +102,10 @@ extension AbstractDesign {
     case .noUserRetry(let index): edit(operation: index, "repeated_by_users", to: "false")
     case .callerRetries(let index): edit(operation: index, "retries", "by", to: "caller")
     case .endlessRedelivery(let index): edit(operation: index, "retries", to: "unbounded")
-    case .session(let index): edit(operation: index, "session_by", to: "leader")
+    case .session(let index):
+      edit(
+        operation: index, "session_by",
+        to: operations[index].readsWithoutLeader ? "position" : "leader")
     case .holding(let index, let lock): edit(operation: index, "holds", to: locks[lock].name)
     case .readOnly(let index): edit(["services", services[index].name, "read_only"], to: "true")
     case .deduplication(let index):

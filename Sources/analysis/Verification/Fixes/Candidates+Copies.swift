@@ -66,6 +66,7 @@ extension Candidates {
         return [leader]
       }
       let store = design.cells[cell].store
+      if let candidate = overlappingQuorum(of: store) { return [candidate] }
       let all = facts.settings(
         ofStore: store, giving: .reads, for: design.operations[index].name,
         where: DesignReader.seesLatestWrite)
@@ -88,6 +89,20 @@ extension Candidates {
     }
   }
 
+  /// Raises the declared read quorum of a store until every read overlaps every write.
+  private func overlappingQuorum(of index: Int) -> Candidate? {
+    guard let store = facts.graph.store(design.stores[index].name), store.product == nil,
+      store.scheme.tolerance == .quorum, let copies = store.copies,
+      let write = store.count(.writeQuorum), let read = store.count(.readQuorum),
+      read + write <= copies
+    else { return nil }
+    let needed = copies - write + 1
+    return Candidate(
+      summary:
+        "Have each read of \(store.label) wait for \(needed) replicas, so that R + W is above N.",
+      edits: [design.edit(["stores", store.name, "guarantees", "quorum", "read"], to: "\(needed)")])
+  }
+
   var readsNearestAfterOwnWrite: Bool {
     group.subjectFollows
       && group.roles[group.subject].operation.map { design.operations[$0].readsFrom } == .nearest
@@ -98,6 +113,9 @@ extension Candidates {
     var candidates: [Candidate] = []
     if trace.contains(.readCache) { candidates.append(invalidation("before-ack")) }
     let source = design.store(of: group.cells[0]).name
+    if facts.graph.store(source).map({ $0.product == nil && $0.isLeaderless }) == true {
+      return candidates
+    }
     candidates.append(
       Candidate(
         summary:
