@@ -1,6 +1,10 @@
 # Specs for the keys that no rule's example depends on. `SpecKeyLaw` edits one key at a time and expects a different
 # result. As in the examples of rules, the required top-level keys can be omitted.
 
+- stores: {db: {product: sql, replicas: 3, replication: raft}}
+  data: {entry: {store: db}}
+  operations: {save: {writes: [entry], requirements: {data_loss: none}}}
+
 # Sound and complete specs, in which one key can decide a requirement
 - topology: &one-region {regions: {eu: {zones: [a, b, c], availability: 99.999%}}, fault_model: crash, pauses: {max: 1s}}
   services:

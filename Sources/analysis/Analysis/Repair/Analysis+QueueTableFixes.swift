@@ -35,7 +35,7 @@ extension Analysis {
       publishers.count { $0.writtenStores.contains(identical: store) }
     }
     return unique(queue.messaging.flatMap(\.stores)).filter {
-      $0.isSourceOfTruth && $0.product?.family == .relational && !$0.isLocal
+      $0.isSourceOfTruth && $0.family == .relational && !$0.isLocal
         && $0.value.legacy?.value != true
     }.max { writers(of: $0) < writers(of: $1) }
   }

@@ -176,6 +176,7 @@ extension RunBuilder {
     case .unfenced? where kind == Self.protocolKind(of: store): settings.failover = .unfenced
     case .lease?: settings.failover = .leased
     case .stonith?, .token?: settings.failover = .stopped
+    case nil where store.stopsOldPrimary: settings.failover = .stopped
     default: settings.failover = .fenced
     }
     settings.standbysAwaited = max(1, (store.writeQuorum ?? 2) - 1)

@@ -30,7 +30,9 @@ extension StoreInputs {
     guard let votingRegion, nodes.first?.region == votingRegion,
       kind == RunBuilder.protocolKind(of: self), !kind.isLeaderless
     else {
+      // A witness counts toward the majority of a group that has all of the store's nodes.
       return all
+        + ([.raft, .multiPaxos].contains(kind) && all.count == nodes.count ? witnesses : [])
     }
     let voters = ReplicaPlacement.sets(
       of: changed ?? copies, on: nodes.filter { $0.region == votingRegion }, shares: [:], at: \.self

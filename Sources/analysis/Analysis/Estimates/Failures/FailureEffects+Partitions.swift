@@ -111,6 +111,6 @@ extension StoreNode {
   /// Whether the spec declares a leaderless store that promises only eventual consistency. Its quorum
   /// can then consist of any nodes that are reachable.
   fileprivate var mayHaveSloppyQuorum: Bool {
-    product == nil && !scheme.hasLeader && provided[.writes] == "eventual"
+    product == nil && !scheme.hasLeader && value.guarantees?.value.writes?.value == .eventual
   }
 }

@@ -89,8 +89,9 @@ extension StoreNode {
   /// Whether an operator can promote a replica that outlasts a failure.
   func hasStandby(outside loss: FailureCase) -> Bool {
     let failover = value.failover?.value
-    guard !isDeployedPerSite, scheme.tolerance != .byzantine,
-      !scheme.isConsensus || scheme.home != nil || nodes.voters.count < nodes.nodes.count,
+    guard !isDeployedPerSite, scheme.tolerance != .byzantine, scheme.tolerance != .quorum,
+      !scheme.isConsensus || scheme.home != nil && loss.kind == .region
+        || nodes.voters.count < nodes.nodes.count,
       failover?.mode?.value != .never,
       loss.kind != .region || failover?.crossesRegions != false
         || failover?.regionMode?.value == .manual

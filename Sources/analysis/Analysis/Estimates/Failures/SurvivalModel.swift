@@ -425,6 +425,12 @@ final class SurvivalModel {
     from client: String?, _ world: FailureState, _ known: inout [FailureOutcome?]
   ) -> FailureOutcome {
     guard let entryRegions else {
+      // The clients' location does not matter if a partition stops the requests of every region.
+      if client == nil, !world.cuts.isEmpty,
+        regions.allSatisfy({ dependencyOutcome($0, nil, world).state == .refuses })
+      {
+        return FailureOutcome(state: .refuses)
+      }
       // Without a service, stores are accessed from the client's region, unless that region is
       // down.
       let isLost = client.map { world.lostDomains.contains(Place(region: $0)) } == true

@@ -27,6 +27,10 @@ public struct StoreInputs: Sendable {
     }
     return all
   }
+  /// The locations of the nodes that vote in a consensus protocol, but hold no data.
+  package var witnesses: [Place] {
+    node.scheme.isConsensus ? node.nodes.voters.filter { !$0.holdsData }.map(\.place) : []
+  }
   /// The locations of one item's replicas, given the replication factor.
   public func places(ofCopies copies: Int) -> [Place] {
     let shares = copies == self.copies ? node.nodes.shares : [:]
@@ -70,6 +74,10 @@ public struct StoreInputs: Sendable {
   public var isAutomatic: Bool? { node.scheme.isAutomatic }
   /// How a deposed leader is fenced, or `nil` if that is not specified.
   public var fencing: FailoverFencing? { node.value.failover?.value.fencing?.value }
+  /// Whether the product stops a primary that is cut off before it promotes another.
+  package var stopsOldPrimary: Bool {
+    node.product != nil && (node.isService || node.provided[.failsOver] == "majority")
+  }
   /// Whether several replicas accept writes to the same item.
   public var isMultiWriter: Bool { node.provided.has(.multiWriter) }
   /// Whether concurrent versions are kept for the application to resolve.

@@ -74,7 +74,8 @@ extension LayoutSearch {
       layout.offering.has(.serverless) ? replicas == existing : replicas.starts(with: existing)
     let added = isExtended ? Array(replicas.dropFirst(existing.count)) : nil
     let placing =
-      added?.enumerated().map { offset, replica in
+      (store.value.replicaCount == nil || added == [] ? added : nil)?.enumerated().map {
+        offset, replica in
         SpecEdit(
           components: (path + ["replicas"]).map(SpecEdit.Component.key) + [
             .entry(store.value.replicas.values.count + offset, name: replica.place.description)
@@ -150,7 +151,9 @@ extension LayoutSearch {
         return nil
       }
       let name = setting.names[0]
-      guard setting.canonical(value) != store.settings.first(where: { $0.name == name })?.value
+      guard
+        setting.canonical(value) != store.settings.first(where: { $0.name == name })?.value
+          || setting.type == .copies && setting.assumption(in: store) != nil
       else { return nil }
       var edit = SpecEdit(path + ["settings", name], to: entry.value)
       edit.settingAliases = setting.names

@@ -113,7 +113,7 @@ struct Commits {
           }
         }
         let isImplicit =
-          [.relational, .ledger].contains(store.product?.family)
+          [.relational, .ledger].contains(store.family)
           || store.product?.has(.alwaysTransactional) == true
         if unit[0].transaction == nil, !isImplicit {
           caveats.append(.omitted("coordinated_by", of: node))
@@ -164,7 +164,7 @@ extension OperationNode {
     let hasOwnShards =
       store.provided.has(.splitsItself)
       || store.product?.profiles.contains { $0.set.contains { $0.fact == .commitsInPart } } == true
-    return store.value.shards?.value ?? 1 > 1 && store.product?.family == .relational
+    return store.value.shards?.value ?? 1 > 1 && store.family == .relational
       && !hasOwnShards
   }
 

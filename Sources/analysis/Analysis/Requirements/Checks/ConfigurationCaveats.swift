@@ -8,6 +8,8 @@ import TextFormatting
 /// settings.
 struct ConfigurationCaveats: Sendable {
   private var unknown: [ObjectIdentifier: Conclusion] = [:]
+  /// The stores whose number of replicas is omitted, and has no default.
+  private var uncounted: [ObjectIdentifier: Conclusion] = [:]
   private var unsafe:
     [ObjectIdentifier: [(hazard: ProductHazard, operations: [String]?, conclusion: Conclusion)]] =
       [:]
@@ -17,6 +19,9 @@ struct ConfigurationCaveats: Sendable {
       note(SettingCheck.problems(of: store), of: store)
       if !store.record.list("refused").isEmpty {
         addCaveat("\(store.label) cannot run as it is configured", at: store)
+      }
+      if let setting = store.omittedCopiesSetting {
+        uncounted[ObjectIdentifier(store)] = .omitted("settings.\(setting.names[0])", of: store)
       }
       let bindings = [Value.record(store.record)] + facts.globals
       for hazard in store.product?.hazards ?? [] where hazard.remark.when.evaluate(bindings).isTrue
@@ -48,7 +53,8 @@ struct ConfigurationCaveats: Sendable {
   func conclusions(for kind: RequirementKind, on path: @autoclosure () -> [OperationNode])
     -> [Conclusion?]
   {
-    guard !unknown.isEmpty || !unsafe.isEmpty else { return [] }
+    let uncounted = [.survive, .tolerateFaults, .dataLoss].contains(kind) ? uncounted : [:]
+    guard !unknown.isEmpty || !unsafe.isEmpty || !uncounted.isEmpty else { return [] }
     return path().flatMap { node -> [Conclusion?] in
       let written = node.writtenStores + node.publishes.compactMap(\.store)
       let consumed = node.consumes.compactMap(\.store)
@@ -69,8 +75,21 @@ struct ConfigurationCaveats: Sendable {
             return hazard.breaks.contains(kind) && affected.contains(identical: store)
               && names?.contains(node.name) != false
           }
-          return broken.map(\.conclusion) + [unknown[ObjectIdentifier(store)]]
+          return broken.map(\.conclusion) + [
+            unknown[ObjectIdentifier(store)], uncounted[ObjectIdentifier(store)],
+          ]
         }
     }
   }
+}
+
+extension StoreNode {
+  /// The setting for the number of replicas, if it has no default and the spec omits it.
+  fileprivate var omittedCopiesSetting: ProductSetting? {
+    guard nodes.nodes.count > 1 else { return nil }
+    return product?.settings.first { $0.type == .copies && $0.assumption(in: self) != nil }
+  }
+
+  /// Whether the number of replicas of each item is an assumption.
+  package var assumesCopies: Bool { omittedCopiesSetting != nil }
 }

@@ -95,7 +95,7 @@ extension RequirementCheck {
         fix: "Keep the rows longer, or archive them first.")
     }
     if store.provided.has(.evicts) || store.provided.has(.dropsWhenFull) || store.isInProcess
-      || store.product?.family == .cache
+      || store.family == .cache
     {
       return .notMet(
         "\(store.label) can drop it at any time", at: store,

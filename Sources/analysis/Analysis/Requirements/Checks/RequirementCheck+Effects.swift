@@ -42,7 +42,7 @@ extension RequirementCheck {
     let stores = unique(items.compactMap(\.home).filter(\.isSourceOfTruth))
     guard stores.count > 1 else { return conclusion }
     let unprepared = stores.map { store -> Conclusion in
-      guard let family = store.product?.family else {
+      guard let family = store.family else {
         return store.value.guarantees == nil ? .omitted("guarantees", of: store) : .satisfied
       }
       if [.relational, .queue].contains(family) {

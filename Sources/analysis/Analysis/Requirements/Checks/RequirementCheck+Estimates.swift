@@ -58,12 +58,28 @@ extension RequirementCheck {
       path(of: node).map { lockWait(of: $0, within: limit, share: 1 - last.percent.fraction) })
   }
 
+  /// `.notMet` if the round trips exceed a target wherever the clients are, and otherwise `nil`.
+  private func unavoidableDelay(of node: OperationNode, above limit: Double) -> Conclusion? {
+    let floor = LatencyFloor(graph: graph)
+    let regions = graph.description.topology?.value.regions.names ?? []
+    guard regions.count <= Survival.regionLimit,
+      let least = regions.map({ floor.floor(of: node, from: $0)?.inSeconds ?? 0 }).min(),
+      least > limit
+    else { return nil }
+    return .notMet(
+      "wherever its clients are, it waits at least \(durationText(least)) for another region",
+      at: node,
+      fix: "Wait only for the replicas in one region, or relax `latency`."
+    ).with(ratio: least / limit)
+  }
+
   private func latency(
     of node: OperationNode, _ name: String, quantile: Double, within limit: Double
   ) -> Conclusion {
     let numbers = numbers(of: node)
     guard let estimate = numbers.numbers.worst else {
-      return missingLocation(of: node) ?? .omitted("from", of: node)
+      return missingLocation(of: node) ?? unavoidableDelay(of: node, above: limit)
+        ?? .omitted("from", of: node)
     }
     let seconds = estimate.milliseconds(atQuantile: quantile) / 1000
     // Round up a latency just above the limit, so that the two are not printed as the same value.

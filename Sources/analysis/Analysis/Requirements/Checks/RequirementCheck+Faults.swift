@@ -210,6 +210,14 @@ extension RequirementCheck {
       hasParties
       ? "if each region is one party, \(faults == 1 ? "the largest holds" : "the \(faults) largest hold") \(faulty) \(whole)"
       : "\(faults) \(whole) may lie"
+    if store.value.guarantees?.value.quorum?.value.write != nil,
+      let quorum = store.count(.writeQuorum), 3 * faulty < voters.count,
+      2 * quorum - voters.count <= faulty
+    {
+      return .notMet(
+        "two quorums of \(quorum) \(whole) need not share an honest one", at: store,
+        fix: "Raise the write quorum to \((voters.count + faulty) / 2 + 1).")
+    }
     guard 3 * faulty < voters.count else {
       let least = NumberText.decimal(3 * Double(faults) + 1)
       return .notMet(

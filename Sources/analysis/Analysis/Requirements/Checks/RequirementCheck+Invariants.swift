@@ -69,7 +69,7 @@ extension RequirementCheck {
     guard invariant == .referential,
       let parent = item.value.owner.flatMap({ graph.item($0.value.data.value.text) }),
       let end = parent.value.deletedAfter?.value, end < item.value.deletedAfter?.value ?? .endless,
-      parent.home?.product?.family != .relational
+      parent.home?.family != .relational
     else { return nil }
     return .notMet(
       "a row of \(parent.label) expires before the rows that refer to it", at: item,

@@ -89,8 +89,11 @@ extension RequirementCheck {
     guard provided.implies(model) else {
       let models =
         codes(provided.models.map(\.id)).map { "only \($0) consistency" } ?? "no guarantee"
+      let cause =
+        model.implies(.readYourWrites) || model.implies(.regular) ? staleReadCause(of: user) : nil
       var conclusion = Conclusion.notMet(
-        "\(user.stores.labels) \(user.stores.count > 1 ? "give" : "gives") \(user.label) \(models)",
+        cause
+          ?? "\(user.stores.labels) \(user.stores.count > 1 ? "give" : "gives") \(user.label) \(models)",
         at: user, fix: nil)
       conclusion.causes += user.stores.map(\.name) + user.writes.map(\.name)
       return conclusion.with(attained: "eventual")
@@ -107,8 +110,15 @@ extension RequirementCheck {
       model == .causal ? user.value.orderingBy.map { "`ordering_by: \($0.value.rawValue)`" } : nil,
     ].compactMap(\.self)
     let verb = user.stores.count > 1 ? "provide" : "provides"
-    return .met(
-      "\(user.stores.labels) \(verb) it\(means.isEmpty ? "" : ", given \(English.list(means))")")
+    let needsOneLeader =
+      model.implies(.sequential) || model.implies(.regular) || model.family == .session
+    return worst(
+      [
+        .met(
+          "\(user.stores.labels) \(verb) it\(means.isEmpty ? "" : ", given \(English.list(means))")"
+        )
+      ],
+      needsOneLeader ? user.stores.map { fencing(of: $0, for: user) } : [])
   }
 
   private func convergence(of user: OperationNode) -> Conclusion {

@@ -79,14 +79,8 @@ extension RequirementCheck {
     }
     let stopped = outcomes.filter { $0.outcome.state == .refuses }.map {
       loss, outcome -> Conclusion in
-      // A manual region failover counts as surviving, because many teams choose it deliberately.
-      guard loss.kind == .region, !outcome.needsRestart,
-        let moved = failures.movedByOperator(for: node, from: loss)
-      else {
-        return stop(of: node, by: (loss, outcome))
-      }
-      return .met("after the loss of a region, an operator moves \(moved.labels)").with(
-        ratio: 1, caveat: .needsOperator)
+      (outcome.needsRestart ? nil : manualFailover(of: node, from: loss))
+        ?? stop(of: node, by: (loss, outcome))
     }
     let overloads = (parts as [Node] + [node]).flatMap(budgets).filter {
       $0.scenario == .zoneLoss && $0.isReported
@@ -104,6 +98,23 @@ extension RequirementCheck {
       own.map { capacity(of: $0, surviving: level, outcomes) },
       overloads.map(Conclusion.init(exceeding:)),
       path(of: node).map(abandonedLock))
+  }
+
+  /// How an operator makes the operation survive a failure; `nil` if that does not count.
+  ///
+  /// A manual region failover always counts, because many teams choose it deliberately. After a smaller
+  /// failure, the operator must promote a standby within the `recovery_time`.
+  private func manualFailover(of node: OperationNode, from loss: FailureCase) -> Conclusion? {
+    guard let moved = failures.movedByOperator(for: node, from: loss) else { return nil }
+    if loss.kind == .region {
+      return .met("after the loss of a region, an operator moves \(moved.labels)").with(
+        ratio: 1, caveat: .needsOperator)
+    }
+    guard let limit = node.plan.requirements.recoveryTime?.value.inSeconds,
+      moved.allSatisfy({ ($0 as? StoreNode)?.hasStandby(outside: loss) == true }),
+      let promotion = worst(moved.map { manualRecovery(of: $0, from: loss, within: limit) })
+    else { return nil }
+    return promotion.holds ? promotion.with(ratio: 1) : nil
   }
 
   private func stop(of node: OperationNode, by failure: Outcome) -> Conclusion {

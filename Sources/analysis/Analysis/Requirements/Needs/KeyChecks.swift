@@ -172,7 +172,9 @@ struct KeyChecks {
       guard case .poll(let polled, _) = job.plan.trigger, polled === item else { return nil }
       return job.value.polls?.value.olderThan.map { (job, $0.value) }
     }
-    guard let (job, age) = ages.min(by: { $0.age < $1.age }) else { return nil }
+    guard let (job, age) = ages.min(by: { $0.age < $1.age }) else {
+      return .notShown("no job ends its rows; set `pruned: true` if the store deletes them")
+    }
     let reason = "\(job.label) ends the rows that are older than \(durationText(age.inSeconds))"
     return age <= lifetime ? .met(reason) : .notShown(reason)
   }
@@ -184,10 +186,27 @@ struct KeyChecks {
   private func convergence(of item: DataNode) -> Conclusion? {
     analysis.outlines[item.record.path].first(where: \.decidesConflicts)?.conclusion
       ?? passed(.convergence, by: item)
-      ?? item.home.flatMap {
-        isNew && $0.scheme.hasLeader && $0.value.per == nil
-          ? .met("the leader of \($0.label) orders all writes") : nil
-      }
+      ?? item.home.flatMap { isNew && $0.value.per == nil ? resolution(of: item, in: $0) : nil }
+  }
+
+  /// How the replicas of one store agree on an item's value.
+  private func resolution(of item: DataNode, in store: StoreNode) -> Conclusion? {
+    if store.scheme.hasLeader { return .met("the leader of \(store.label) orders all writes") }
+    guard store.provided.has(.multiWriter) else { return nil }
+    if item.value.conflict?.value == .lastWriterWins {
+      return .met("each replica of \(store.label) keeps the write with the latest timestamp")
+    }
+    guard item.value.conflict?.value == .merge else { return nil }
+    if item.value.type?.value == .register, !item.writers.isEmpty,
+      item.writers.allSatisfy({ $0.value.orderingBy?.value == .vector })
+    {
+      return .met("version vectors keep concurrent values, for the reader to merge")
+    }
+    guard let type = item.value.type?.value,
+      [.counter, .set, .map, .sequence, .log].contains(type),
+      passed(.noLostUpdate, by: item)?.holds != false
+    else { return passed(.noLostUpdate, by: item) }
+    return .met("concurrent changes to a \(type.rawValue) merge in any order")
   }
 
   /// Compares demand with capacity at the peak, for the subject that is closest to its limit.
