@@ -27,6 +27,11 @@ let:
   hurried_writers: >-
     store.writers.filter(o, size(o.client_regions) > 1 && !o.needs.coordination && !o.needs.durability &&
     known(o.requirements.latency) && o.requirements.latency.exists(p, o.requirements.latency[p] < system.largest_rtt))
+  # The writer is answered before a second replica has the write, whatever the protocol does afterward.
+  answers_early: >-
+    known(store.unconfirmed) && store.unconfirmed && store.replication in ['semi-sync', 'sync', 'raft', 'paxos'] ||
+    store.replication in ['raft', 'paxos'] && known(store.write_quorum) && store.write_quorum == 1 && store.nodes > 1 &&
+    store.loses_acknowledged != 'no' && known(store.copies) && store.copies > 1
   is_synchronous: store.replication in ['sync', 'raft', 'paxos', 'bft']
   chooses_copies: store.waits_for in ['in-sync-set', 'write-set']
   # If a failover manager maintains the standby list, configure the manager instead.
@@ -88,8 +93,8 @@ when:
 asks: How is {store.name} replicated?
 current: >-
   copies_unsaid && store.replication in ['none', 'async'] ? ''
-  : store.replication == 'none' ? 'backup-only'
-  : store.replication == 'async' && !store.multi_writer ? 'async-standby'
+  : store.replication == 'none' || store.nodes > 1 && known(store.copies) && store.copies == 1 ? 'backup-only'
+  : answers_early || store.replication == 'async' && !store.multi_writer ? 'async-standby'
   : store.replication == 'async' ? (store.region_count > 1 ? 'multi-leader' : 'leaderless-quorum')
   : store.replication == 'quorum' ? (store.multi_writer ? 'leaderless-quorum' : 'consensus')
   : store.replication in ['raft', 'paxos'] ? 'consensus'
@@ -108,28 +113,25 @@ today:
     say: No replication
 options:
   backup-only:
-    title: Single node with backups
+    title: No replication
     phrase: one node with backups
     page: backup
     reference:
-      product: custom
+      product: sql
       title: a single node
-      store:
-        guarantees: {reads: linearizable, writes: linearizable, replication: none, flush: each-write, isolation: read-committed}
+      store: {replication: none}
       copies: 1
       layouts: {single-node: {}, independent: {}}
-    parameters:
-      - {if: spread, say: "$subject is one node $spread, with no failover."}
-      - {if: backups, say: A backup runs every $backups.}
+    build: [{if: new, say: "Use a managed database if you can, so that its provider replaces a failed node."}]
     alternative: ["A standby would cut the downtime after a failure from hours to about a minute, but is a second node to run."]
     test: ["you have restored the latest backup onto a new node, and timed it"]
-    summary: "{store.name} runs on one node. If the node is lost, it is restored from backups stored elsewhere."
+    summary: "Each item of {store.name} is on one node. If that node is lost, only a backup can restore it."
     excluded:
       # A small system that stores money or orders can use log shipping instead of standbys.
       - if:
           - >-
             store.writers.exists(o, o.needs.durability && (store.nodes > 1 || system.zone_count > 1
-            && !is_small_team || known(o.requirements.data_loss) && o.requirements.data_loss ==
+            && !is_small_team && !is_open || known(o.requirements.data_loss) && o.requirements.data_loss ==
             duration('0s')))
         why: >-
           {names(lossless_writers)} must not lose acknowledged writes, but a disk failure loses every write since the
@@ -170,8 +172,7 @@ options:
         strength: strong
         why:
           - say: >-
-              One node with tested backups meets every requirement on {store.name}. A second node would add operational
-              work.
+              No stated requirement on {store.name} calls for a second replica, which would add operational work.
           - if: >-
               store.writers.exists(o, o.needs.durability) && store.data.exists(d, known(d.class) &&
               d.class in ['money', 'order', 'inventory', 'audit-log', 'messages'])
@@ -181,8 +182,7 @@ options:
         sources: [{cite: sre16, at: ch. 26}]
     costs:
       - >-
-        If the node is lost, so is everything written since the last backup or the last shipped log segment. A restore
-        takes hours.
+        If a node is lost, so is everything on it that no backup or archived log has. A restore takes hours.
     steps:
       - milestone: recovery
         do: >-
@@ -202,25 +202,23 @@ options:
     phrase: a primary with asynchronous standbys
     page: primary-backup
     reference:
-      product: custom
+      product: sql
       title: a primary with asynchronous standbys
       store:
-        guarantees: {reads: linearizable, writes: linearizable, replication: async, flush: each-write, isolation: read-committed}
-        failover: &fenced-failover {mode: automatic, timeout: 30s, fencing: token}
+        replication: async
+        failover: &fenced-failover {mode: automatic, timeout: 30s, fencing: lease}
       copies: 2
       layouts: {one-region: {}, remote-replicas: {failover: {region_mode: manual}}, home-regions: {}, independent: {}}
     parameters:
-      - {if: standbys, say: $subject has a primary and $standbys $spread.}
       - &promotion
         if: [new, timeout]
-        say: >-
-          If the primary sends no heartbeat for $timeout, an independent observer fences it and promotes a standby. This
-          timeout keeps $pause from causing a failover.
-      - &pause {if: failover, say: A failover$product pauses writes for about $failover.}
-      - &remote {if: remote, say: "Asynchronous replicas in $remote can serve local reads, which lag."}
-      - &manual {if: manual, say: "If $leader is lost, an operator promotes another region."}
-      - &separate {if: separate, say: "$separate each have such a deployment, for the rows that they own."}
+        say: The failover starts after $timeout without a heartbeat, so that $pause does not cause one.
       - &sharded {if: load, say: "One leader cannot take $load, so partition the data by key, and replicate each partition in this way."}
+    build:
+      - &lease
+        if: new
+        say: >-
+          Have the primary serve reads and writes only while it holds a lease, which expires before a failover starts.
     alternative: ["A synchronous standby would lose no acknowledged write in a failover, but adds a round trip to each commit."]
     test: ["you can stop the primary under load, a standby takes over, and the old primary rejects writes when it returns"]
     evidence: async-failover
@@ -255,9 +253,9 @@ options:
         strength: moderate
         why: The RPO allows for replication lag, so commits do not need to wait for another node.
         sources: [{cite: patroni-rep}]
-      - if: store.replication == 'async' && !store.multi_writer && !copies_unsaid
+      - if: answers_early || store.replication == 'async' && !store.multi_writer && !copies_unsaid
         strength: moderate
-        why: Commits wait for no other node, so a slow standby cannot delay them.
+        why: A slow standby cannot delay a commit.
     opposed:
       - if: syncs_itself
         strength: strong
@@ -325,7 +323,6 @@ options:
         back: The primary is unchanged until the first promotion. Before that, just remove the standby.
   semi-sync:
     title: Semi-synchronous replication
-    parameters: [{if: nodes, say: $subject has $nodes $spread.}, *pause]
     evidence: async-failover
     summary: A commit waits until one standby has received it. After a timeout, it completes without the standby.
     excluded:
@@ -418,11 +415,9 @@ options:
     phrase: a primary with synchronous replication
     page: primary-backup
     reference:
-      product: custom
+      product: sql
       title: a primary with synchronous standbys
-      store:
-        guarantees: {reads: linearizable, writes: linearizable, replication: sync, flush: each-write, isolation: read-committed}
-        failover: *fenced-failover
+      store: {replication: sync, failover: *fenced-failover}
       copies: 3
       layouts:
         one-region: {}
@@ -431,15 +426,19 @@ options:
         home-regions: {}
         independent: {}
     parameters:
-      - {if: standbys, say: "$subject has a primary and $standbys $spread, and a commit waits for $awaited."}
-      - &trip {if: trip, say: Each write waits at least $trip for another region.}
       - *promotion
-      - *pause
-      - *remote
-      - *manual
-      - *separate
       - *sharded
       - {if: substituted, say: "The chosen product replicates with its own protocol, which is at least as safe."}
+    build:
+      - *lease
+      - if: [new, compared]
+        say: >-
+          In a failover, compare $compared of the standbys, and promote the one that is ahead. Promoting one without that
+          comparison can lose acknowledged writes.
+      - if: [new, pair]
+        say: >-
+          Run the failover manager in a third location, as a witness, or use a managed service that has one. A node may
+          continue alone only after the witness has recorded that.
     alternative:
       - {if: substituted, say: "A database with a single primary would be simpler, but the permitted ones fit your requirements less well."}
       - >-
@@ -647,7 +646,6 @@ options:
           failure can then lose acknowledged writes again.
   in-sync-set:
     title: In-sync replica (ISR) replication
-    parameters: [{if: nodes, say: $subject has $nodes $spread.}, *pause]
     evidence: async-failover
     summary: >-
       A write is acknowledged once every in-sync replica has it. A lagging replica is removed from the in-sync set
@@ -729,7 +727,6 @@ options:
           failure can then lose acknowledged writes again.
   write-set:
     title: Fenced single writer with an ack quorum
-    parameters: [{if: nodes, say: $subject has $nodes $spread.}, *pause]
     summary: >-
       One writer at a time sends each entry to the replicas, and acknowledges it once enough replicas have stored it. A
       new writer first fences the old one.
@@ -769,31 +766,26 @@ options:
     phrase: Raft consensus
     page: raft
     reference:
-      product: custom
+      product: sql
       title: a Raft group
-      store:
-        guarantees:
-          {reads: linearizable, writes: linearizable, replication: raft, flush: each-write, fails_over: majority, isolation: read-committed}
-        failover: {mode: automatic, timeout: 1s}
+      store: {replication: raft, failover: {mode: automatic, timeout: 1s}}
       is: [remote-learners]
       layouts: {one-region: {}, remote-replicas: {}, quorum: {}, homed-quorum: {}, home-regions: {}, independent: {}}
     implemented_by: [distributed-sql, documents, key-value, coordination, engine]
     parameters:
-      - if: quorum
-        say: $subject runs $algorithm with $voters voters $spread. A write needs $quorum of $voters, so it tolerates $faults.
-      - *trip
       - {if: [new, timeout], say: "The election timeout is $timeout, so that ordinary network delays cause no election."}
-      - *pause
-      - *remote
-      - *manual
-      - *separate
       - *sharded
     alternative:
       - >-
-        A primary with a synchronous standby is simpler to run, but its failover takes 30 s or more, and needs a separate
-        component to decide it.
-    build: [{if: new, say: Use an existing Raft implementation. Serve linearizable reads through the leader.}]
-    test: ["you can isolate the leader under load, the majority elects another, and no acknowledged write is lost"]
+        A primary with a synchronous standby is simpler to run, but its failover typically takes about half a minute, and
+        needs a separate component to decide it.
+    build:
+      - if: new
+        say: >-
+          Use an existing Raft implementation. Before it answers a linearizable read, the leader must confirm with a majority
+          that it still leads, because an isolated leader does not know that it was replaced.
+    test:
+      - you can isolate the leader under load, the majority elects another, no acknowledged write is lost, and the old leader answers no linearizable read
     evidence: async-failover
     summary: A quorum of voters agrees on each write. Any newly elected leader has every acknowledged write.
     excluded:
@@ -810,9 +802,9 @@ options:
         strength: strong
         why: A majority of 2f + 1 voters keeps every write, and elects a leader, after any f of them fail.
         sources: [{cite: raft14}]
-      - if: by_consensus && store.operations.exists(o, o.requirements.recovery_time < duration('60s'))
+      - if: by_consensus && store.operations.exists(o, o.requirements.recovery_time < duration('35s'))
         strength: strong
-        why: Only an election among the replicas replaces a leader within the `recovery_time`.
+        why: An election fits into the `recovery_time`, for which a typical failover of a primary is too slow.
         sources: [{cite: raft14}]
       - if: >-
           by_consensus && size(store.data) > 0 && system.data.all(d, d.class in ['coordination', 'configuration']) &&
@@ -854,10 +846,10 @@ options:
         why: With voters in three regions, a region outage loses no data and needs no manual intervention.
         sources: [{cite: crdb-surv}]
       - if: >-
-          store.replication in ['raft', 'paxos'] || store.replication == 'quorum' &&
-          !store.multi_writer
+          (store.replication in ['raft', 'paxos'] || store.replication == 'quorum' && !store.multi_writer) &&
+          !answers_early && !(known(store.loses_acknowledged) && store.loses_acknowledged == 'failover')
         strength: moderate
-        why: A majority agrees on each write, so an election loses none and never yields two leaders.
+        why: A majority agrees on each write, so an election loses none, and only one leader can commit.
       - if: >-
           store.multi_writer && store.writers.exists(o, o.needs.coordination && !o.writes.exists(d,
           d.has_homes) && !(store.multi_writer && o.writes_in_one_place))
@@ -987,22 +979,18 @@ options:
     phrase: leaderless replication
     page: quorum
     reference:
-      product: custom
+      product: key-value
       title: a set of leaderless replicas
-      store:
-        guarantees: {reads: eventual, writes: eventual, flush: each-write, local_reads: true}
       is: [ring]
       layouts:
-        one-region: {guarantees: {replication: async}}
-        every-region: {guarantees: {replication: quorum, quorum: {write: 2, read: 2}}}
+        one-region: {replication: async, guarantees: {local_reads: true}}
+        every-region: {replication: quorum, guarantees: {quorum: {write: 2, read: 2}}}
     parameters:
-      - {if: nodes, say: "$subject has $nodes $spread, and any of them accepts a write."}
-      - {if: [writes, reads], say: "A write waits for $writes, and a read for $reads."}
       - {if: new, say: "The replicas exchange their changes by gossip, and anti-entropy repairs whatever one has missed."}
     alternative: ["A single leader needs no merge, but the side of a partition without it cannot write."]
     test: ["you can partition the replicas, write on both sides, and find the same data on all of them afterward"]
     evidence: async-failover
-    summary: Any replica accepts writes. Read and write quorums overlap, and concurrent versions are merged.
+    summary: Any replica accepts writes, and concurrent versions are merged. A read is current only if the quorums overlap.
     excluded:
       - if:
           - store.writers.exists(o, o.needs.coordination) && store.role != 'broker'
@@ -1013,7 +1001,7 @@ options:
           {names(deciding_writers)} must check a condition before writing, or change several records atomically. Both
           require consensus or a single leader. Overlapping quorums are not enough.
         sources: [{cite: cass-guar}]
-      - if: store.role == 'broker' || store.conflicts == 'log-order'
+      - if: store.role == 'broker' || known(store.conflicts) && store.conflicts == 'log-order'
         why: "{store.name} maintains a total order of its records, so it can have only one leader at a time."
         sources: [{cite: klep17, at: ch. 9}]
       - if: nodes_may_lie
@@ -1022,9 +1010,10 @@ options:
     supported:
       - if: must_go_on_apart
         strength: strong
-        why: >-
-          Writes must continue during a network partition. Replicas on each side of the partition can accept writes
-          without a leader.
+        why:
+          - if: is_open || known(store.minority_writes) && store.minority_writes == 'accept'
+            say: Replicas on each side of a network partition can accept writes without a leader.
+          - say: Writes need no leader, so they continue on a side of a network partition that has a quorum.
         sources: [{cite: dynamo07}]
       - if:
           - store.multi_writer
@@ -1135,15 +1124,12 @@ options:
     phrase: asynchronous multi-leader replication
     page: multi-leader
     reference:
-      product: custom
+      product: key-value
       title: a store that accepts writes
-      store:
-        guarantees: {reads: eventual, writes: eventual, replication: async, flush: each-write, local_reads: true}
+      store: {replication: async, guarantees: {local_reads: true}}
       copies: 1
       is: [ring]
       layouts: {every-region: {}}
-    parameters:
-      - {if: regions, say: "$regions each commit to $subject locally, and send their writes to the others asynchronously."}
     alternative:
       - if: farthest
         say: >-
@@ -1161,7 +1147,7 @@ options:
           Writes from {names(ordered_writers)} need a single order, which regions that accept writes independently
           cannot provide.
         sources: [{cite: gl02}, {cite: bailis15}]
-      - if: store.role == 'broker' || store.conflicts == 'log-order'
+      - if: store.role == 'broker' || known(store.conflicts) && store.conflicts == 'log-order'
         why: "{store.name} maintains a total order of its records, so it can have only one leader at a time."
         sources: [{cite: klep17, at: ch. 9}]
       - if: nodes_may_lie
@@ -1249,16 +1235,8 @@ options:
     reference:
       product: custom
       title: a group of PBFT validators
-      store:
-        guarantees:
-          {reads: linearizable, writes: linearizable, replication: bft, flush: each-write, fails_over: majority, isolation: serializable}
-        failover: {mode: automatic, timeout: 5s}
+      store: {replication: bft, failover: {mode: automatic, timeout: 5s}}
       layouts: {validators: {}}
-    parameters:
-      - if: quorum
-        say: >-
-          $subject runs a protocol of the PBFT family with $voters validators $spread. A write needs $quorum of $voters, so it
-          tolerates $faults, malicious or not (3f + 1).
     alternative: ["Raft needs fewer nodes and messages, but one lying node can make its replicas diverge."]
     test: ["a validator that signs two different proposals cannot make the others disagree"]
     evidence: async-failover
@@ -1365,7 +1343,7 @@ examples:
   - system:
       topology: {regions: {r: {zones: [a, b, c]}}}
       stores:
-        jobs: {product: redpanda, role: broker, replicas: [r/a, r/b, r/c]}
+        jobs: {product: redpanda, role: broker, settings: {replication.factor: 3}, replicas: [r/a, r/b, r/c]}
         mails: {product: rabbitmq, role: broker, replicas: [r/a, r/b, r/c]}
         single: {product: kafka, role: broker, settings: {replication.factor: 1}, replicas: [r/a, r/b, r/c]}
       operations:

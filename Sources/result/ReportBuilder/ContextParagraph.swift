@@ -16,19 +16,25 @@ package struct ContextParagraph {
 
   /// A shorter paragraph, limited to the purpose, the operation count, the stores and the regions.
   var short: String {
-    let stores = analysis.facts.graph.stores.filter { !$0.isInProcess }.map { store in
+    let unused = analysis.facts.graph.unusedStores
+    let stores = analysis.facts.graph.stores.filter {
+      !$0.isInProcess && !unused.contains(identical: $0)
+    }.map { store in
       MarkdownText.code(store.name)
         + (store.product.map { " (\(MarkdownText.inline($0.name)))" } ?? "")
     }
     let count = Phrasing.count(analysis.operations.count, "operation")
     let uses =
       "The system has \(count), which \(analysis.operations.count > 1 ? "use" : "uses") \(Phrasing.subjects(stores, limit: 4) { $0 })."
-    return [purpose, stores.isEmpty ? nil : uses, place].compactMap(\.self).joined(separator: " ")
+    return [purpose, stores.isEmpty ? nil : uses, unusedStores, place, countedReplicas].compactMap(
+      \.self
+    ).joined(separator: " ")
   }
 
   /// The paragraph without the sentence about the system's purpose.
   package var details: String {
-    [place, load, team, priorities].compactMap(\.self).joined(separator: " ")
+    [place, countedReplicas, unusedStores, load, team, priorities].compactMap(\.self).joined(
+      separator: " ")
   }
 
   private var description: SystemDescription { analysis.description }
@@ -55,6 +61,26 @@ package struct ContextParagraph {
     }
     let names = places.count > 6 ? Phrasing.count(places.count, "region") : Phrasing.joined(places)
     return "The \(stage)system runs in \(names)\(distance)."
+  }
+
+  private var unusedStores: String? {
+    let names = analysis.facts.graph.unusedStores.map(\.name)
+    return names.isEmpty
+      ? nil : "No data item uses \(Phrasing.subjects(names, limit: 4, style: MarkdownText.code))."
+  }
+
+  /// Where the replicas are assumed to be, if the spec only counts them.
+  private var countedReplicas: String? {
+    let clauses = description.stores.filter { $0.value.replicaCount != nil }.map { store in
+      let places = store.value.replicas.values.map { replica in
+        MarkdownText.code(replica.place.value.description)
+          + (replica.count.map { " (\($0.value))" } ?? "")
+      }
+      return "of \(MarkdownText.code(store.name)) in \(Phrasing.subjects(places, limit: 7) { $0 })"
+    }
+    return clauses.isEmpty
+      ? nil
+      : "This report places the replicas \(clauses.prefix(4).joined(separator: "; and those ")), starting with any leader."
   }
 
   private var distance: String {

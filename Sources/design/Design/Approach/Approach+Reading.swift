@@ -48,6 +48,7 @@ extension Approach {
       by: \.topic.id
     )
     .flatMap { $0.prefix(Self.subjectLimit) }
+    let unused = Set(analysis.facts.graph.unusedStores.map(\.name))
     let declared = weighed.compactMap { decision -> Use? in
       let (topic, subject) = (decision.topic, decision.subject)
       let isDecided =
@@ -58,6 +59,7 @@ extension Approach {
             && proposal?.choices.outlinedOperations.contains(subject.name) == true
           || subject.kind == .operation && proposal?.isUsers(subject) == false
           || analysis.description.blueprints.owner(ofPath: subject.path) != nil
+      if subject.kind == .store, unused.contains(subject.name) { return nil }
       // Look up the CRDT that the designer chose, because `conflict: merge` does not identify it
       // for an item without a type.
       let merge = proposal?.choices.first {
@@ -173,15 +175,22 @@ extension Approach {
     let detailed = uses.prefix(detailLimit).map {
       RecipeTexts(figures.of($0.subject, isSubstituted: $0.isSubstituted), subject: $0.subject.name)
     }
+    func description(_ use: Use) -> StoreDescription? {
+      guard aspect == .replication else { return nil }
+      return analysis.facts.graph.store(use.subject.name).map { StoreDescription($0, in: analysis) }
+    }
     func lines(_ lines: [Recipe.Line], isBrief: Bool = false) -> [String] {
       let texts = zip(uses, detailed).map { use, texts in
         var texts = texts
-        return (subject: code(use.subject.name), lines: texts.fill(lines))
+        let described = isBrief ? description(use)?.sentences ?? [] : []
+        return (subject: code(use.subject.name), lines: described + texts.fill(lines))
       }
       // Subjects with the same configuration are described once.
       let distinct = texts.groups { text in text.lines.map { $0.replacing(text.subject, with: "") }
       }
-      return unique((isBrief ? distinct.map { $0[0] } : texts).flatMap(\.lines))
+      // A store's sentences refer to the one that names it, so keep their repetitions.
+      let all = (isBrief ? distinct.map { $0[0] } : texts).flatMap(\.lines)
+      return isBrief && aspect == .replication ? all : unique(all)
     }
     func bound(_ template: TextTemplate) -> BoundText {
       BoundText(template, about: first.subject, in: analysis.facts)
@@ -196,6 +205,7 @@ extension Approach {
       + met.map { .requirement($0.kind, text: $0.text) }
     return Decision(
       aspect: aspect, topic: first.topic, option: first.option, subjects: uses.map(\.subject.name),
+      phrase: (first.isSubstituted ? nil : description(first)?.phrase) ?? recipe.phrase,
       isToImplement: first.outline != nil, summary: bound(first.option.summary),
       reasons: reasons.isEmpty ? [.simplest] : reasons,
       parameters: first.outline?.parameters ?? lines(recipe.parameters, isBrief: true),

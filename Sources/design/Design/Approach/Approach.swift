@@ -17,6 +17,8 @@ package struct Approach: Sendable {
     package let topic: DecisionTopic
     package let option: DecisionOption
     package let subjects: [String]
+    /// The option's name within a sentence; `nil` if a headline should not name it.
+    package let phrase: String?
     /// Whether the pattern is only outlined: the spec lacks its steps, so it is not checked.
     package let isToImplement: Bool
     package let summary: BoundText
@@ -31,8 +33,6 @@ package struct Approach: Sendable {
     package let costs: [BoundText]
     /// The conditions under which to reconsider the decision.
     package let revisit: [BoundText]
-
-    package var phrase: String? { option.recipe.phrase }
   }
 
   package enum Reason: Sendable {

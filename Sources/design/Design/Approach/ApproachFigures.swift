@@ -25,10 +25,8 @@ struct ApproachFigures {
     let figures: Figures? =
       switch subject.kind {
       case .store:
-        graph.store(subject.name).map { store in
-          placement(of: store).merging(isSubstituted ? ["substituted": ""] : replicas(of: store)) {
-            $1
-          }
+        graph.store(subject.name).map {
+          replication(of: $0).merging(["substituted": isSubstituted ? "" : nil]) { $1 }
         }
       case .data:
         graph.item(subject.name).map {
@@ -72,24 +70,25 @@ struct ApproachFigures {
 
   // MARK: Stores
 
-  private func placement(of store: StoreNode) -> Figures {
+  /// The values for the texts that `StoreDescription` does not supply: the alternative, and the reasons
+  /// and instructions for a store that the design adds.
+  private func replication(of store: StoreNode) -> Figures {
     let regions = store.nodes.regions
     let trips = regions.flatMap { one in
       regions.map { graph.distances.expected(Place(region: one), Place(region: $0)).milliseconds }
     }
-    let pauses = analysis.numbers.operations.prefix(500).flatMap(\.losses).filter { loss, outcome in
-      loss.kind == .node && loss.component == store.name && outcome.state == .pauses
-    }.map(\.1.pauseSeconds)
-    let isManual = store.value.failover?.value.regionMode?.value == .manual && regions.count > 1
+    let standbys = store.nodes.voters.count - 1
+    let awaited = Access(store).write.quorum.answers - 1
     return [
-      "regions": codes(regions), "leader": store.nodes.leader.map { code($0.region) },
       "farthest": regions.count > 1 ? trips.max().map { latencyText($0 / 1000) } : nil,
-      "failover": pauses.max().map { timeText(rounded($0)) }, "manual": isManual ? "" : nil,
-      "separate": store.value.per != nil && store.allRegions.count > 1
-        ? codes(store.allRegions) : nil,
-      "backups": store.value.backups?.value.every.map { timeText($0.value.inSeconds) },
-      "load": excess(of: store),
-      "product": proposal?.isVendorFree == false ? " of this product" : "",
+      "load": excess(of: store), "new": proposal?.isVendorFree == true ? "" : nil,
+      "timeout": store.value.failover?.value.timeout.map { timeText($0.value.inSeconds) },
+      "pause": outlasted(by: store.failoverTimeout?.inSeconds).map { "a pause of \($0)" }
+        ?? Self.usualPause,
+      // Any `awaited` standbys can hold a commit, so one of this many has it.
+      "compared": standbys > awaited
+        ? (awaited < 2 ? "all" : "at least \(standbys - awaited + 1)") : nil,
+      "pair": standbys == 1 && awaited == 1 ? "" : nil,
     ]
   }
 
@@ -106,49 +105,6 @@ struct ApproachFigures {
         $0 / deployments > limits[measure] ?? .infinity ? measure.text(rounded($0)) : nil
       }
     }.first
-  }
-
-  /// The placeholder values that describe one deployment's replicas; empty if the store is sharded
-  /// or does not expose its nodes.
-  private func replicas(of store: StoreNode) -> Figures {
-    let (scheme, all) = (store.scheme, store.nodes.nodes)
-    guard let home = store.nodes.leader?.region ?? store.nodes.regions.first,
-      store.value.shards?.value ?? 1 == 1, !all.contains(where: { store.spans($0.place) })
-    else { return [:] }
-    let isLocal = store.value.per != nil || scheme.hasLeader && !store.commitsAcrossRegions
-    let group = all.filter {
-      (!isLocal || $0.place.region == home) && (!scheme.isConsensus || $0.votes)
-    }
-    let others = store.nodes.regions.filter { region in
-      !group.contains { $0.place.region == region }
-    }
-    let (regions, zones) = (unique(group.map(\.place.region)), Set(group.compactMap(\.place.zone)))
-    let spread =
-      regions.count > 1 || zones.count < 2
-      ? "in \(codes(regions) ?? "")" : "in \(zones.count) zones of \(code(home))"
-    let (count, isByzantine) = (
-      min(group.count, store.copies ?? .max), scheme.tolerance == .byzantine
-    )
-    let faults = (count - 1) / (isByzantine ? 3 : 2)
-    let commit = store.commitsAcrossRegions ? LatencyFloor(graph: graph).commit(store) : nil
-    let awaited = max(1, (scheme.writeQuorum ?? 2) - 1)
-    let isNew = proposal?.isVendorFree == true
-    return [
-      "spread": spread, "nodes": English.count(group.count, "replica"),
-      "standbys": group.count > 1 ? English.count(group.count - 1, "standby") : nil,
-      "awaited": awaited == 1 ? "one standby" : "\(awaited) standbys", "voters": "\(count)",
-      "quorum": count > 2 ? "\(isByzantine ? count - faults : count / 2 + 1)" : nil,
-      "faults": English.count(faults, "failed node"),
-      "algorithm": ["raft": "Raft", "paxos": "Multi-Paxos"][scheme.replication ?? ""]
-        ?? "consensus",
-      "writes": scheme.writeQuorum.map { English.count($0, "replica") },
-      "reads": store.count(.readQuorum).map { "\($0)" },
-      "remote": store.value.per == nil ? codes(others) : nil,
-      "trip": commit.map { latencyText($0.inSeconds) }, "new": isNew ? "" : nil,
-      "timeout": store.value.failover?.value.timeout.map { timeText($0.value.inSeconds) },
-      "pause": outlasted(by: store.failoverTimeout?.inSeconds).map { "a pause of \($0)" }
-        ?? Self.usualPause,
-    ]
   }
 
   // MARK: Operations, locks and detectors

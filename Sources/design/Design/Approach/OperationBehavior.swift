@@ -74,9 +74,10 @@ package struct OperationBehavior: Sendable {
     let isStrong = model.availability == .unavailable
     let hasLeader = stores.contains(where: \.scheme.hasLeader)
     let isAlone = stores.contains { $0.nodes.nodes.count == 1 && $0.provided.has(.oneZone) }
+    let failsOver = stores.contains { $0.scheme.hasLeader && $0.scheme.isAutomatic != false }
     let waiting =
       numbers.needsRestart
-      ? "down until restarted" : hasLeader && !isAlone ? "waits for failover" : "rejects requests"
+      ? "down until restarted" : failsOver && !isAlone ? "waits for failover" : "rejects requests"
     let mustContinue = node.plan.requirements.onPartition?.value == .continue
     switch effect.state {
     case .refuses:

@@ -5,9 +5,9 @@ import Markup
 import SystemGraph
 import SystemModel
 
-/// The acknowledged writes that a failure loses, apart from those that the spec allows to be lost.
+/// The acknowledged writes that a failure loses.
 extension FailureRows {
-  /// Returns a phrase for each kind of data loss that the failure causes.
+  /// Returns a phrase for each kind of data loss that the failure causes, and the spec does not allow.
   func losses(by key: FailureKey, _ outcomes: Outcomes) -> [String] {
     var phrases = lostData(by: key, outcomes).groups(by: \.text).map { alike in
       alike[0].text.replacing(
@@ -27,19 +27,33 @@ extension FailureRows {
     return phrases
   }
 
-  /// The stores that lose writes, and what each loses.
+  /// Returns a phrase for the losses that the spec allows. A lost copy in a cache is none.
+  func toleratedLosses(by key: FailureKey, _ outcomes: Outcomes) -> [String] {
+    let stores = allLostData(by: key, outcomes).map(\.store).filter { store in
+      !store.isCache && (store.role == .broker || store.data.contains { $0.home === store })
+    }
+    return stores.isEmpty
+      ? [] : ["writes to \(names(stores.map(\.name))), which the spec tolerates"]
+  }
+
+  /// The stores that lose writes which must be kept, and what each loses.
   func lostData(by key: FailureKey, _ outcomes: Outcomes) -> [(
+    store: StoreNode, text: String
+  )] {
+    allLostData(by: key, outcomes).filter { !Self.keptData(in: $0.store).isEmpty }
+  }
+
+  private func allLostData(by key: FailureKey, _ outcomes: Outcomes) -> [(
     store: StoreNode, text: String
   )] {
     var worst: [String: FailureOutcome.DataLoss] = [:]
     for loss in outcomes.flatMap(\.outcome.storeLosses) {
       worst[loss.store] = max(worst[loss.store] ?? loss.loses, loss.loses)
     }
-    let losses = graph.stores.compactMap { store -> (store: StoreNode, text: String)? in
+    return graph.stores.compactMap { store -> (store: StoreNode, text: String)? in
       (worst[store.name].map { text(for: $0, in: store, by: key) } ?? risk(in: store, by: key)).map
       { (store, $0) }
     }
-    return losses.filter { !Self.keptData(in: $0.store).isEmpty }
   }
 
   /// Describes the loss, with `%` as a placeholder for the names of the data items.
@@ -63,7 +77,7 @@ extension FailureRows {
     let part = store.isDeployedPerSite || isPartial ? "part of the data in %" : "all data in %"
     return isBackedUp
       ? "the writes to % since the last backup, if the failure is permanent"
-      : "\(part), if the failure is permanent and no backup exists elsewhere"
+      : "\(part), if the failure is permanent\(backups?.areTaken?.value == false ? "" : " and no backup exists elsewhere")"
   }
 
   /// Describes data loss that is possible although the failure's computed outcome shows none, for

@@ -54,7 +54,8 @@ package struct FailureRows {
     func located(_ key: FailureKey, _ outcomes: Outcomes) -> Located? {
       let (effects, losses) = (effects(of: key, outcomes), losses(by: key, outcomes))
       if losses.isEmpty, effects.isEmpty || key.kind == .power { return nil }
-      return (key, effects.isEmpty ? ["no outage"] : effects, losses, outcomes)
+      let shown = losses.isEmpty ? toleratedLosses(by: key, outcomes) : losses
+      return (key, effects.isEmpty ? ["no outage"] : effects, shown, outcomes)
     }
     let outcomes = outcomes.filter { isFull || !isTrueOfAnySystem($0.key) }
     var all = outcomes.compactMap(located)
