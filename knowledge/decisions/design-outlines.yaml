@@ -131,11 +131,14 @@
             participants in doubt and blocked.
       premise:
         - *if-it-changes
-        - &held-locks "Each participant holds its locks from its prepare until the decision, which makes the whole transaction serializable."
+        - &held-locks >-
+          Two-phase commit gives atomicity, and not isolation. The transaction is serializable only if each participant also
+          locks what it reads, and holds all locks until the decision.
       build: &two-phases
         - >-
           Give $callee three calls: prepare, commit and abort. Prepare makes the change under locks, and stores it durably
-          without committing. Derive the transaction's ID from $identity.
+          without committing. Derive the transaction's ID from $identity. PostgreSQL rejects a prepare until you raise
+          `max_prepared_transactions`.
         - checklist: node-slow
           say: >-
             Ask all participants to prepare, with a timeout of $timeout. If all agree, commit the decision to $table

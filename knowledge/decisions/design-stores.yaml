@@ -130,6 +130,10 @@
       confirm:
         - if: cloud
           say: The stores are managed services on $cloud, because no region has a `provider`. Set it to your cloud, or to `own`.
+        - if: alone
+          say: >-
+            The loss of the one node of $alone may lose the last minutes of writes, and stop the system for hours. How much
+            data may be lost? Set `data_loss`; `none` adds a synchronous standby.
         - if: hosted
           say: The stores are self-hosted, because no region in `residency` has a `provider`. Set it to your cloud, or to `own`.
 

@@ -237,7 +237,9 @@ options:
         say: >-
           Keep $subject in one row, with its holder, its expiry by the database's clock, and a fencing token that each
           takeover increments. Acquire and renew it with a conditional update.
-      - Check the token in the transaction of each write. A holder that fails to renew exits.
+      - >-
+        In the transaction of each write, check the token and lock its row (`FOR SHARE`), or a takeover can commit between
+        the check and the write. A holder that fails to renew exits.
     test: &fenced ["a holder that you pause for longer than the lease has its next write rejected"]
     summary: >-
       The holder acquires a database row with a conditional update that increments an epoch. Every protected write
@@ -263,8 +265,8 @@ options:
       - if: size(stores) == 1 && size(services) == 0 && stores.exists(s, s.transactions)
         strength: strong
         why: >-
-          The lease can be stored in {names(stores)}, with the data that it protects. One transaction checks the epoch
-          and makes the change, so a process pause cannot separate the two.
+          The lease can be stored in {names(stores)}, with the data that it protects. One transaction locks the row,
+          checks the epoch and makes the change, so no takeover can commit between them.
         sources: [{cite: klep16}]
       - if: protects_only_outsiders && coordination.store.transactions && coordination.store.role == 'source-of-truth'
         strength: strong
@@ -424,8 +426,8 @@ options:
     build:
       - checklist: clocks-drift
         say: >-
-          Acquire $subject as a lease, and use the revision of the grant as its fencing token. A holder that fails to
-          renew exits.
+          Acquire $subject as a lease, and use the revision at which its key was created as the fencing token. A holder
+          that fails to renew exits.
       - Send the token with each write. The receiver keeps the highest token that it has seen, and rejects a lower one.
     test: *fenced
     evidence: lease-pause

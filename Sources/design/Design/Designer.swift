@@ -60,16 +60,19 @@ package enum Designer {
     guard let settled = SettledSpec(spec), !settled.isAvoided(by: stated) else {
       return stated.value
     }
-    var design = architecture(for: settled.analysis)
+    var design = architecture(for: settled.analysis, adding: settled.addedRegions)
     (design.resolutions, design.relaxed) = (settled.resolutions, settled.relaxed)
     return design.obstacles.isEmpty ? design : stated.value
   }
 
   /// Chooses the approach on vendor-free stores, and products only if the spec asks for them.
-  private static func architecture(for spec: Analysis) -> TargetDesign {
-    guard let input = DesignInput(spec) else {
+  private static func architecture(for spec: Analysis, adding regions: [String] = [])
+    -> TargetDesign
+  {
+    guard var input = DesignInput(spec) else {
       return TargetDesign(analysis: spec).repaired().finished(isProposal: true)
     }
+    input.addedRegions = regions
     guard let approach = ApproachSearch.design(input)?.finished(isProposal: true) else {
       return DeploymentSearch.design(input).finished(isProposal: true)
     }

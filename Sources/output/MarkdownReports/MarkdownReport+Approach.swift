@@ -84,30 +84,38 @@ extension MarkdownReport {
     return sentences.joined(separator: " ")
   }
 
-  /// What each new store must provide, and the products that qualify.
+  /// The products that work as the new stores do. A full report also lists what each store must provide.
   private var stores: String? {
     let approach = result.approach.value
-    func cells(_ store: ReportedApproach.Store) -> [String] {
-      let examples = store.examples.map {
-        MarkdownText.inline($0.product) + ($0.isManaged ? "" : " (self-hosted)")
+    func names(_ stores: [ReportedApproach.Store], _ style: (String) -> String) -> String {
+      Phrasing.subjects(stores.map(\.name), limit: 8, style: style)
+    }
+    func examples(_ store: ReportedApproach.Store) -> [String] {
+      store.examples.map { example in
+        MarkdownText.inline(example.product)
+          + (example.nodes.map { " (with \(Phrasing.count($0, "node")))" } ?? "")
       }
-      return [
-        store.mustProvide.joined(separator: "; "),
-        examples.isEmpty || !approach.hasProducts
-          ? "None in the catalog fits" : examples.joined(separator: "; "),
-        Phrasing.joined(store.additions),
-      ].map { MarkdownText.cell(Phrasing.capitalized($0)) }
     }
-    let rows = approach.stores.groups(by: cells).map { alike in
-      [Phrasing.subjects(alike.map(\.name), limit: 8, style: MarkdownText.tableCode)]
-        + cells(alike[0])
+    func cells(_ store: ReportedApproach.Store) -> [String] {
+      [store.mustProvide.joined(separator: "; "), Phrasing.joined(store.additions)].map {
+        MarkdownText.cell(Phrasing.capitalized($0))
+      }
     }
-    let note =
-      approach.hasProducts
-      ? "\n\nOnly the first example is checked against your requirements. `dsdesign design --with PRODUCT` checks another."
-      : ""
-    return MarkdownText.table(["store", "must provide", "examples", "your application adds"], rows)
-      .map { $0 + note }
+    let named = approach.stores.filter { approach.isVendorFree && !$0.examples.isEmpty }.groups(
+      by: examples)
+    let clauses = named.map {
+      "for \(names($0, MarkdownText.code)), \(examples($0[0]).joined(separator: " or "))"
+    }
+    let rows = approach.stores.groups(by: cells).map {
+      [names($0, MarkdownText.tableCode)] + cells($0[0])
+    }
+    let blocks = [
+      clauses.isEmpty
+        ? nil
+        : "Products that work as described, and meet the same requirements: \(clauses.joined(separator: "; ")).",
+      isFull ? MarkdownText.table(["store", "must provide", "your application adds"], rows) : nil,
+    ].compactMap(\.self)
+    return blocks.isEmpty ? nil : blocks.joined(separator: "\n\n")
   }
 }
 

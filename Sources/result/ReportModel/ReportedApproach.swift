@@ -61,13 +61,15 @@ package struct ReportedApproach: Sendable {
   package struct Store: Sendable {
     package let name: String
     package let mustProvide: [String]
-    /// The products that satisfy `mustProvide`, as plain text. Only the first was checked.
-    package let examples: [(product: String, isManaged: Bool)]
+    /// The products that work as the store does and meet the same requirements, as plain text. `nodes`
+    /// is a product's number of nodes, if that differs.
+    package let examples: [(product: String, isManaged: Bool, nodes: Int?)]
     /// The mechanisms that the application builds on the store.
     package let additions: [String]
 
     package init(
-      name: String, mustProvide: [String], examples: [(product: String, isManaged: Bool)],
+      name: String, mustProvide: [String],
+      examples: [(product: String, isManaged: Bool, nodes: Int?)],
       additions: [String]
     ) {
       (self.name, self.mustProvide, self.examples) = (name, mustProvide, examples)
@@ -78,8 +80,8 @@ package struct ReportedApproach: Sendable {
   /// The decisions, starting with the most influential.
   package let decisions: [Decision]
   package var stores: [Store] = []
-  /// Whether some product in the catalog implements the approach.
-  package var hasProducts = true
+  /// Whether the stores have no products, so that the report gives examples.
+  package var isVendorFree = false
   /// The common mechanisms, such as consensus, that a proposal does not need.
   package var unneeded: [String] = []
 

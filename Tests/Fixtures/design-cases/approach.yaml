@@ -3,7 +3,7 @@ a linearizable register in three zones has a synchronous standby:
     requirements: {consistency: linearizable, survive: zone, data_loss: none}
     data: {values: {type: register}}
     operations: &register {load: {reads: [values]}, save: {writes: [values]}}
-  approach: [sync-standbys@db, linearizable@load, a primary and 2 standbys in 3 zones]
+  approach: [sync-standbys@db, linearizable@load, a primary in `eu/a` and 2 standbys]
   stances: {load: CP, save: CP}
 
 many stale reads take no consensus:
@@ -98,7 +98,7 @@ only the reads continue in a partition:
     operations:
       publish: {from: *everywhere, writes: [rates], requirements: {consistency: linearizable}}
       quote: {from: *everywhere, reads: [rates], requirements: *available}
-  approach: [sync-standbys@db, Asynchronous replicas in]
+  approach: [sync-standbys@db, follow asynchronously]
   stances: {publish: CP, quote: AP}
 
 an election gets a lease that outlasts a pause, and a fencing token:

@@ -70,9 +70,9 @@ struct ApproachLaws {
     #expect(try options(Self.chat).filter(mechanisms.contains) == mechanisms)
   }
 
-  @Test func `each store has a managed and a self-hosted example`() throws {
+  @Test func `a store has at most two examples, one of them managed`() throws {
     let examples = try #require(presented(Self.chat).stores.first).examples
-    #expect(Set(examples.map(\.isManaged)) == [true, false] && examples.count <= 3)
+    #expect(examples.contains(where: \.isManaged) && examples.count <= 2)
   }
 
   @Test func `a team without the skill gets a simpler way and something to read`() throws {

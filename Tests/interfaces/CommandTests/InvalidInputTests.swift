@@ -78,10 +78,7 @@ import Testing
     ("stores: {d: {product: redis, replicas: [nowhere/a]}}\noperations: {a: {}}", "nowhere"),
     ("sytsem: {}\noperations: {a: {}}", "system"), ("operations: {}", "operation"),
     ("operations: [a, a]", "map"),
-    (
-      "stores: {d: {product: redis, replicas: 3}}\noperations: {a: {}}",
-      "[REGION/a, REGION/b, REGION/c]"
-    ),
+    ("stores: {d: {product: redis, replicas: 0}}\noperations: {a: {}}", "from 1 to 1000"),
   ]
 
   @Test(arguments: invalidValues)

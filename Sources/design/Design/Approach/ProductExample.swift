@@ -1,20 +1,90 @@
-import SystemModel
-import SystemGraph
+import Analysis
 import Knowledge
+import SystemGraph
+import SystemModel
 import TextFormatting
 
-/// A product of the catalog that implements the approach for a store.
-package struct ProductExample: Sendable, Hashable {
+/// A product of the catalog that works as a store of the design does, and meets the same requirements.
+package struct ProductExample: Sendable {
   package let title: String
   package let isManaged: Bool
-  let archetype: String
+  /// The product's number of nodes, if it differs from the design's.
+  package var nodes: Int?
+}
+
+extension Candidate {
+  /// The maximum number of examples for a store, and of analyses to find them.
+  private static let (exampleLimit, trialLimit) = (2, 8)
+
+  /// The products that could be one of the stores, best first. A store that has a product has only that.
+  func examples(for name: String, carrying load: [LoadMeasure: Double], _ given: DesignInput)
+    -> [ProductExample]
+  {
+    let input = given.withProducts
+    guard let placement = sketch.placement(of: name) else { return [] }
+    guard placement.offering.isVendorFree else {
+      return given.isVendorFree ? [] : [input.example(placement)]
+    }
+    guard let workload = Workload(sketch.tree, input), let store = analysis.facts.graph.store(name)
+    else { return [] }
+    let trials = WorkBudget(.design(limit: Self.trialLimit), of: input.analysis, atLeast: 1)
+      .analyses
+    var examples: [ProductExample] = []
+    for product in input.products(implementing: placement, carrying: load).prefix(trials)
+    where examples.count < Self.exampleLimit {
+      var example = input.example(product)
+      guard !examples.contains(where: { $0.title == example.title }),
+        let variant = input.quickAnalysis(of: sketch.replacing(name, with: product, workload).tree),
+        let other = variant.facts.graph.store(name), meetsRequirements(variant)
+      else { continue }
+      // The report gives the mechanism only if the kind of store does not imply it.
+      let isAlike =
+        placement.explainedScheme != nil
+        ? StoreDescription(other, in: variant).mechanism
+          == StoreDescription(store, in: analysis).mechanism
+        : placement.archetype.kind != .device
+          || other.provided.has(.embedded) == (store.copies == 1)
+      guard isAlike else { continue }
+      let count = other.nodes.nodes.count
+      example.nodes =
+        product.offering.has(.serverless) || count == store.nodes.nodes.count ? nil : count
+      examples.append(example)
+    }
+    return examples
+  }
+
+  /// Whether a variant meets every stated requirement that this design meets.
+  private func meetsRequirements(_ variant: Analysis) -> Bool {
+    let met = Set(variant.requirements.stated.filter(\.conclusion.holds).map(\.path))
+    return analysis.requirements.stated.allSatisfy { !$0.conclusion.holds || met.contains($0.path) }
+  }
+}
+
+extension Sketch {
+  /// The design with a product in place of a vendor-free store, in the same regions.
+  fileprivate func replacing(_ name: String, with product: Placement, _ workload: Workload)
+    -> Sketch
+  {
+    var (sketch, product) = (self, product)
+    guard let index = placements.firstIndex(where: { $0.name == name }) else { return self }
+    let old = sketch.placements.remove(at: index).placement
+    let hasWitness = product.offering.has(.witness)
+    product.regions = old.regions + (hasWitness ? [] : [old.witness?.region].compactMap(\.self))
+    product.witness = hasWitness ? old.witness : nil
+    for key in DesignInput.productKeys + ["guarantees", "deployment"] {
+      sketch.stores[name][key] = nil
+    }
+    _ = sketch.addStore(product, named: name, role: stores[name]["role"]?.text, workload)
+    _ = StoreSizing.regionalFailover(name, &sketch, workload)
+    return sketch
+  }
 }
 
 extension DesignInput {
-  /// The permitted products that can implement a placement. If the placement already has a product,
-  /// that product comes first.
-  func examples(of placement: Placement, carrying load: [LoadMeasure: Double]) -> [ProductExample] {
-    let input = withProducts
+  /// The permitted products whose kind and layout suit a vendor-free placement.
+  fileprivate func products(implementing placement: Placement, carrying load: [LoadMeasure: Double])
+    -> [Placement]
+  {
     let (kinds, needs) = placement.demand
     let layouts = ([placement.layout.id] + placement.layout.substitutes).compactMap(catalog.layout)
     let isOrdinary = placement.archetype.replication == nil && !kinds.isEmpty
@@ -22,7 +92,7 @@ extension DesignInput {
     // Prefer specialized stores to general-purpose stores.
     let suited = large.filter { $0.replication != nil } + large.filter { $0.replication == nil }
     let offered: [Placement] = (isOrdinary ? suited : [placement.archetype]).flatMap { kind in
-      layouts.flatMap { input.placements(of: kind, in: $0) }
+      layouts.flatMap { placements(of: kind, in: $0) }
     }
     let usable = [placement.archetype.id] + (placement.scheme?.option.recipe.implementedBy ?? [])
     let all = offered.filter { other in
@@ -30,45 +100,17 @@ extension DesignInput {
       return isOfKind && needs.allSatisfy(other.offers)
         && placement.scheme?.isImplemented(by: other) != false
     }
-    let own = placement.offering.isVendorFree ? [] : [placement]
-    return unique(
-      (own + all).flatMap { other -> [ProductExample] in
-        let product = knowledge.product(id: other.offering.id)
-        let isService = product?.managed == .only || product?.platform != nil
-        let mayHost = !other.offering.has(.rented) && constraints.managedOnly?.value != true
-        let (title, kind) = (input.title(of: other), other.archetype.id)
-        let rented = ProductExample(title: title, isManaged: true, archetype: kind)
-        let hosted = ProductExample(
-          title: String(title.trimmingPrefix("managed ")), isManaged: false, archetype: kind)
-        return isService
-          ? [rented] : input.isRented(other) ? [rented] + (mayHost ? [hosted] : []) : [hosted]
-      })
-  }
-}
-
-extension TargetDesign.NewStore {
-  private static let exampleLimit = 3
-
-  /// The best product, the best with the other hosting model (managed or self-hosted), and the best
-  /// of another archetype.
-  package var examples: [ProductExample] {
-    guard let first = candidates.first else { return [] }
-    let others = candidates.filter { !first.title.hasSuffix($0.title) }
-    let picks = [
-      first, others.first { $0.isManaged != first.isManaged },
-      others.first { $0.archetype != first.archetype },
-    ]
-    return Array(
-      (picks.compactMap(\.self) + others).groups { $0.title.trimmingPrefix("managed ") }.map {
-        $0[0]
-      }
-      .prefix(Self.exampleLimit))
+    // Try one product of each engine, with the best managed one and the best other one first.
+    let distinct = all.groups { [$0.offering.id, $0.layout.id] }.map { $0[0] }
+    let first = distinct.groups { example($0).isManaged }.map { $0[0] }
+    return first + distinct.filter { other in !first.contains { $0.id == other.id } }
   }
 
-  /// Drops the examples with these titles, except the best one.
-  mutating func exclude(_ titles: [String]) {
-
-    candidates = candidates.prefix(1) + candidates.dropFirst().filter { !titles.contains($0.title) }
+  fileprivate func example(_ placement: Placement) -> ProductExample {
+    let product = knowledge.product(id: placement.offering.id)
+    return ProductExample(
+      title: String(title(of: placement).trimmingPrefix("managed ")),
+      isManaged: product?.managed == .only || product?.platform != nil || isRented(placement))
   }
 }
 

@@ -187,6 +187,12 @@ package struct SettledSpec: Sendable {
       }
   }
 
+  var addedRegions: [String] {
+    (analysis.description.topology?.value.regions.names ?? []).filter {
+      original.description.topology?.value.regions[$0] == nil
+    }
+  }
+
   /// The requirements of the original spec that the chosen options relax.
   var relaxed: [RelaxedRequirement] {
     guard let tree = SpecTree(original.facts.file) else { return [] }

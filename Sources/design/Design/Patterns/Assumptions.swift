@@ -16,7 +16,9 @@ enum Assumptions {
 
   static let topology: Rewrite = { _, sketch, workload in
     guard workload.input.topology.regions.isEmpty else { return nil }
-    sketch.tree.rest["topology", "regions", DesignInput.defaultRegion] = ["zones": ["a", "b", "c"]]
+    sketch.tree.rest["topology", "regions", SystemDescription.defaultRegion] = [
+      "zones": ["a", "b", "c"]
+    ]
     return [:]
   }
 

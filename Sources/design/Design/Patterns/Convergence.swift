@@ -10,18 +10,13 @@ enum Convergence {
     workload.graph.item(name).map { figures(of: $0, in: workload.graph) }
   }
 
-  /// Makes a vendor-free store deliver writes in causal order, using the operation's version
-  /// vectors.
+  /// Pins each client to one replica, which orders the writes by the operation's version vectors.
   static let causalOrder: Rewrite = { name, sketch, workload in
     guard let operation = workload.graph.operation(name),
       workload.needs(of: operation).consistency.contains(where: { $0.implies(.causal) })
     else { return [:] }
-    for store in operation.stores {
-      guard let placement = sketch.placement(of: store.name), placement.merges else { continue }
+    if operation.stores.contains(where: { sketch.placement(of: $0.name)?.merges == true }) {
       sketch.operations[name].fill(["session_by": "sticky"])
-      for key in ["reads", "writes"] where placement.offering.isVendorFree {
-        sketch.stores[store.name]["guarantees", key] = "causal"
-      }
     }
     return [:]
   }

@@ -26,7 +26,7 @@ enum Invariants {
         && !item.isOf(.uniqueness)
         ? item.value.key.map { code($0.value) } : nil,
       "booking": item.value.dataClass?.value == .booking ? "" : nil,
-      item.home?.product?.family == .keyValue ? "keyed" : "indexed": "",
+      item.home?.family == .keyValue ? "keyed" : "indexed": "",
     ]
     for invariant in item.invariants { figures[invariant.rawValue] = "" }
     return figures

@@ -44,7 +44,7 @@ enum RowLocks {
   static let testedRow: Rewrite = { name, sketch, workload in
     guard let operation = workload.graph.operation(name), operation.value.steps.isEmpty,
       operation.calls.isEmpty,
-      operation.writtenStores.count == 1, operation.writtenStores[0].product?.family == .relational,
+      operation.writtenStores.count == 1, operation.writtenStores[0].family == .relational,
       sketch.operations[name]["guard"] == nil
     else { return nil }
     for read in operation.plan.reads

@@ -1,5 +1,6 @@
 import Analysis
 import Knowledge
+import Parallel
 import SystemGraph
 import SystemModel
 import TextFormatting
@@ -32,8 +33,12 @@ extension TargetDesign {
 
     /// What any product for the store must provide, as noun phrases.
     package let mustProvide: [String]
-    /// The products that satisfy `mustProvide`, best first.
-    var candidates: [ProductExample]
+    fileprivate let lazyExamples: Once<[ProductExample]>
+
+    /// The products that work as this store does.
+    ///
+    /// - Complexity: The first call runs several analyses.
+    package var examples: [ProductExample] { lazyExamples.value }
 
     package var kind: Archetype.Kind? { Archetype.Kind(rawValue: archetype) }
   }
@@ -80,7 +85,9 @@ extension TargetDesign.NewStore {
     summary = kind == .cdn ? product : "\(product) \(Self.location(of: profile, placement))"
 
     mustProvide = placement.mustProvide
-    candidates = input.examples(of: placement, carrying: profile.load)
+    lazyExamples = Once { [name, load = profile.load] in
+      candidate.examples(for: name, carrying: load, input)
+    }
     var planned = profile.load
     // Report rows written, which users expect, because the write count treats a batch as one.
     planned[.writes] = max(planned[.writes] ?? 0, planned[.rowsWritten] ?? 0)

@@ -54,7 +54,7 @@ extension TargetDesign {
     let (spec, graph) = (source.description, analysis.facts.graph)
     func isOwn(_ store: String) -> Bool {
       let required = spec.constraints?.value.required.values ?? []
-      return spec.stores[store]?.value.product == nil
+      return spec.stores[store]?.value.vendorProduct == nil
         && !required.contains { analysis.stores(using: $0).contains(store) }
     }
     // Whether the designer is to blame for a race: the user declared no steps, guards or stores.

@@ -64,7 +64,9 @@ package struct Shortfall: Sendable {
           size: atRisk * doublings(factor * spec.growth), isNotMet: false))
     }
     // Skip the budget and team checks for vendor-free stores, because both depend on products.
-    if spec.isNew, spec.stores.contains(where: { $0.value.product?.value == "custom" }) {
+    if spec.isNew,
+      spec.stores.contains(where: { $0.value.product?.value == "custom" || $0.value.kind != nil })
+    {
       return shortfalls
     }
     if let budget = spec.constraints?.value.budget?.value.dollars,
@@ -104,13 +106,22 @@ extension Shortfall {
     guard result.isStated || ![.availability, .recoveryTime, .onPartition].contains(kind) else {
       return nil
     }
+    // One node can lose a write, but the designer tries it only where no stated requirement forbids that.
+    if kind == .dataLoss, !result.isStated, result.finding == nil, !node.writtenStores.isEmpty,
+      node.writtenStores.allSatisfy({
+        $0.scheme.replication == "none" && !$0.isInProcess && !$0.isLocal
+          && $0.value.per == nil
+      })
+    {
+      return nil
+    }
     // Ignore requirements conflicts and near-universal findings, which do not tell designs apart.
     let category = result.finding.flatMap { $0.isPresumed ? nil : knowledge.category(of: $0.rule) }
     let isThreatened = category.map { !$0.isUsual && $0.id != "requirements-conflict" } == true
     let isConditional =
       result.hasGap || checked.caveat == .assumedShortfall
       || kind == .survive && checked.caveat == .needsOperator
-      || kind == .deadline && checked.status == .notShown
+      || [.deadline, .tolerateFaults].contains(kind) && checked.status == .notShown
     // Skip an overload, because the score already counts it as a flaw.
     guard isThreatened || isConditional, checked.caveat != .overloaded else { return nil }
     self.init(
@@ -125,6 +136,8 @@ extension Shortfall {
       * (kind == .recoveryTime || checked.ratio <= 1 ? 1 : doublings(checked.ratio))
     if checked.status == .notMet {
       size = full
+    } else if kind == .tolerateFaults, checked.status == .notShown {
+      size = Self.atRisk
     } else if checked.caveat == .assumedShortfall {
       (risk, size) = (full, 0)
     } else if checked.caveat == .needsOperator, required.recoveryTime == nil,

@@ -79,16 +79,7 @@ enum DeploymentSearch {
     design.alternatives = Alternative.all(others, losingTo: winner, checked: design.score, input)
     let rivals = others.map { ($0, $1 ?? $0.score) }
     let ranked = Score.ranking(rivals.map(\.1)).map { rivals[$0] }
-    let fit = Dictionary(
-      search.candidates.flatMap { other in
-        let isFit = other.score.shortfalls.allSatisfy {
-          $0.size == 0 || !winner.score.meets($0.requirement)
-        }
-        return other.sketch.placements.map { (input.title(of: $0.placement), isFit) }
-      }
-    ) { $0 || $1 }
     for index in design.stores.indices {
-      design.stores[index].exclude(fit.filter { !$0.value }.map(\.key))
       let nonDefault = design.score.nonDefaultStores.first { $0.store == design.stores[index].name }
       design.stores[index].justification = nonDefault?.reason(in: design, ranked, input)
       if nonDefault?.dependsOnSize == true,

@@ -107,7 +107,10 @@ struct DataGroup {
       "total-order": writers.contains { $0.plan.requirements.ordering?.value == .total },
       "indexes": !items[0].isBlob
         && users.contains { $0.polledItem.map(items.contains(identical:)) == true },
-      "aggregates": queries.contains(.aggregate), "search": queries.contains(.text),
+      "aggregates": queries.contains(.aggregate),
+      "search": queries.contains(.text)
+        || items.contains { $0.isOf(.search) } && !queries.contains(.vector)
+          && !queries.contains(.location),
       "vector": queries.contains(.vector), "location": queries.contains(.location),
       "rank": queries.contains(.rank)
         && items.allSatisfy { $0.value.type?.value == .set && !$0.value.derivedFrom.isEmpty },
@@ -204,9 +207,13 @@ struct DataGroup {
     let required = operation.plan.requirements
     let recovery = required.recoveryTime?.value.inSeconds
     let availability = required.availability?.value.fraction
-    guard required.survive == nil, required.tolerateFaults?.value ?? 0 == 0,
-      !workload.needs(of: operation).durability, availability != nil || recovery != nil
-    else { return false }
+    // A system that is hardly used needs a second node only if a stated requirement calls for one.
+    let isTolerant =
+      workload.isHardlyUsed && required.dataLoss == nil && required.onPartition == nil
+      || !workload.needs(of: operation).durability && (availability != nil || recovery != nil)
+    guard required.survive == nil, required.tolerateFaults?.value ?? 0 == 0, isTolerant else {
+      return false
+    }
     return recovery ?? .infinity >= Self.restoring.recovery
       && availability ?? 0 <= Self.restoring.availability
   }
@@ -228,8 +235,12 @@ struct DataGroup {
     let input = workload.input
     let ranked = regions(for: placement, workload)
     placement.regions = ranked
-    if placement.offering.isVendorFree, placement.layout.id == "quorum", ranked.count == 2 {
-      placement.witness = input.offeredWitness(for: ranked)
+    let own = ranked.filter { !input.addedRegions.contains($0) }
+    if placement.offering.isVendorFree, placement.layout.id == "quorum", own.count == 2 {
+      placement.regions = own
+      placement.witness =
+        ranked.first(where: input.addedRegions.contains).map { WitnessRegion(region: $0) }
+        ?? input.offeredWitness(for: own)
     }
     guard placement.layout.id == "quorum", placement.offering.has(.witness) else {
       return placement
@@ -276,7 +287,10 @@ struct DataGroup {
         }
       }
       return [
-        input.zones(of: region).count < 2 ? 1 : 0, Double(shortfalls.count),
+        input.addedRegions.contains(region) ? 1 : 0,
+        // A leader needs a second zone, unless its commits wait for another region anyway.
+        input.zones(of: region).count < 2 && !layout.has(.remoteCommit) ? 1 : 0,
+        Double(shortfalls.count),
         distance(region, writers),
         distance(region, users), distance(region, workload.graph.operations),
       ]
@@ -284,7 +298,7 @@ struct DataGroup {
     let pinned = pinned(input).filter(available.contains)
     // Equivalent regions have the same cost, so evaluate only the first of each class.
     let candidates = (pinned.isEmpty ? available : pinned).groups { region in
-      [input.regionClass(region)]
+      [input.regionClass(region), input.addedRegions.contains(region) ? 1 : 0]
         + workload.graph.operations.map { entries[$0.name, default: []].contains(region) ? 1 : 0 }
     }.map { $0[0] }
     let home = candidates.map { ($0, cost($0)) }

@@ -50,6 +50,10 @@ struct Placement: Sendable {
   var id: ID {
     ID(archetype: archetype.id, variant: variant, layout: layout.id, isSharded: isSharded)
   }
+  /// The store's `product`: an ID of the catalog, or a kind of store.
+  var product: String {
+    (offering.isVendorFree ? archetype.storeKind?.rawValue : nil) ?? offering.id
+  }
   var hasSinglePrimary: Bool {
     archetype.shard[.writes] == nil && archetype.envelope[.writes] != nil
   }
@@ -276,13 +280,15 @@ extension Sketch {
         to: "stores", [:])
     let faults = workload.graph.operations.compactMap { $0.plan.requirements.tolerateFaults?.value }
     // Replace an engine name in the spec, such as `postgresql`, with the chosen product.
-    if let product = stores[name]["product"]?.text,
-      input.knowledge.product(named: product)?.id != offering.id
+    if let named = stores[name]["product"]?.text,
+      input.knowledge.product(named: named)?.id != offering.id,
+      !offering.isVendorFree || StoreKind(named: named) == nil
     {
-      stores[name]["product"] = .text(offering.id)
+      stores[name]["product"] = .text(placement.product)
     }
     stores[name].fill([
-      "product": .text(offering.id), "role": (role ?? placement.archetype.role).map(YAMLValue.text),
+      "product": .text(placement.product),
+      "role": (role ?? placement.archetype.role).map(YAMLValue.text),
       "per": placement.layout.has(.separate) ? "region" : nil,
     ])
     // Within one region, only a store that needs no quorum serves both sides of a partition.
@@ -297,7 +303,6 @@ extension Sketch {
     for entry in (placement.keys ?? []).reversed() {
       stores[name].fill([entry.key: entry.value])
     }
-    if offering.isVendorFree { adaptReference(name, to: placement, input) }
     if role == "cache", declared == nil, let setting = placement.term("not_for_caches") {
       stores[name]["settings", setting] = nil
     }
@@ -305,6 +310,7 @@ extension Sketch {
       "replicas": .list(input.replicas(of: placement, tolerating: min(faults.max() ?? 1, 20))),
       "deployment": input.isRented(placement) ? ["platform": "managed"] : nil,
     ])
+    if offering.isVendorFree { adaptReference(name, to: placement, input) }
     for part in offering.parts(in: placement.model, isSharded: false)
     where !input.isRented(placement) {
       guard let product = part.product else { continue }
@@ -336,12 +342,20 @@ extension Sketch {
     let isStrict = input.analysis.facts.graph.operations.contains {
       $0.plan.requirements.consistency?.value == .strictSerializable
     }
-    if !placement.offers("transactions") {
-      stores[name]["guarantees", "isolation"] = nil
-    } else if isStrict, stores[name]["guarantees", "reads"] == "linearizable" {
-      stores[name]["guarantees", "isolation"] = "strict-serializable"
+    if placement.offers("transactions"), !placement.merges, isStrict || placement.product != "sql" {
+      stores[name].fill([
+        "guarantees": ["isolation": isStrict ? "strict-serializable" : "serializable"]
+      ])
     }
-    if input.constraints.managedOnly?.value == true {
+    // Neither node of a pair can tell a failure from a partition, so a witness must decide the failover.
+    if stores[name]["replication"] == "sync",
+      stores[name]["replicas"]?.items.count == 2
+        * (placement.layout.has(.separate) ? placement.regions.count : 1)
+    {
+      stores[name].fill(["guarantees": ["fails_over": "majority"]])
+    }
+    let isHosted = !placement.regions.allSatisfy(input.spec.isOwnHardware)
+    if input.constraints.managedOnly?.value == true || placement.layout.isSingleNode && isHosted {
       stores[name].fill(["deployment": ["platform": "managed"]])
     }
     guard placement.layout.has(.remoteCommit), stores[name]["failover", "timeout"] == "1s",

@@ -21,7 +21,8 @@ enum Servers {
     var added: [Set<String>: String] = [:]
     var placed: [String: (regions: [String], rate: Double)] = [:]
     var order: [String] = []
-    var rerouted: Set<String> = []
+    // For each service that must survive a region outage, its shortest recovery time.
+    var rerouted: [String: Double] = [:]
     for operation in workload.graph.operations
     where !input.builtOperations.contains(operation.name) && !isServedDirectly(operation, sketch) {
       let regions = regions(running: operation, sketch, workload)
@@ -38,7 +39,8 @@ enum Servers {
       placed[name] = (unique(known.regions + regions), known.rate + requests)
       order.append(name)
       if operation.isRequest, operation.plan.requirements.survive?.value == .region {
-        rerouted.insert(name)
+        let limit = operation.plan.requirements.recoveryTime?.value.inSeconds ?? .infinity
+        rerouted[name] = min(rerouted[name] ?? .infinity, limit)
       }
     }
     let everywhere = unique(order.flatMap { placed[$0]?.regions ?? [] })
@@ -63,9 +65,11 @@ enum Servers {
         }
       // If clients fail over between regions, add the capacity to absorb a failed region's load.
       let count = Set(zones.map { $0.prefix { $0 != "/" } }).count
-      let isRerouted = count > 1 && rerouted.contains(name)
+      let isRerouted = count > 1 && rerouted[name] != nil
       let spare = isRerouted ? max(spare, Double(count) / Double(count - 1)) : spare
-      let check: YAMLValue = ["seen_from": "clients", "interval": "10s", "missed": "3"]
+      // Three missed checks must fit into the recovery time, and more than one a second is too noisy.
+      let interval = min(10, max(1, (rerouted[name, default: .infinity] / 3).rounded(.down)))
+      let check: YAMLValue = ["seen_from": "clients", "interval": .time(interval), "missed": "3"]
       sketch.services[name].fill(["health_check": isRerouted ? check : nil])
       let each = whole(min(spare * rate / instanceRate, mostInstances) / Double(zones.count))
       let isAlone = isSingle && stated.isEmpty && count == 1 && spare * rate <= instanceRate

@@ -26,7 +26,15 @@ struct StoreChoice {
     let isManaged = sketch.placements.contains {
       input.isRented($1) || input.knowledge.product(id: $1.offering.id)?.platform != nil
     }
+    let alone = sketch.placements.filter { name, placement in
+      placement.layout.isSingleNode
+        && workload.graph.operations.contains { operation in
+          operation.plan.requirements.dataLoss == nil
+            && operation.writes.contains { sketch.data[$0.name]["store"] == .text(name) }
+        }
+    }
     return [
+      "alone": codes(alone.map(\.name)),
       "cloud": isAssumed && isManaged ? input.cloud.map(code) : nil,
       "hosted": input.cloud == nil && !input.isVendorFree
         && !input.regions.allSatisfy(input.spec.isOwnHardware) ? "" : nil,
@@ -38,7 +46,7 @@ struct StoreChoice {
   static func storesWithoutLayout(in tree: SpecTree, _ workload: Workload) -> [StoreNode] {
     let choice = StoreChoice(workload, tree)
     return zip(choice.groups, choice.eligible).filter { $1.isEmpty }.compactMap(\.0.store).filter {
-      $0.value.product != nil
+      $0.value.vendorProduct != nil
     }
   }
 
@@ -55,7 +63,7 @@ struct StoreChoice {
     }
     let schemes = SchemeChoice(groups, in: tree, workload)
     eligible = groups.enumerated().map { index, group in
-      let isNamed = group.store?.value.product != nil
+      let isNamed = group.store?.value.vendorProduct != nil
       let named =
         isNamed || !input.constraints.required.isEmpty
         ? products(for: group, remembering: &known).filter {
@@ -75,7 +83,7 @@ struct StoreChoice {
     let (kinds, needs, layouts) = (
       kinds(for: group), group.needs(workload), group.layouts(workload)
     )
-    let product = group.store.flatMap {
+    let product = group.store.flatMap { $0.kind == nil ? $0 : nil }.flatMap {
       // Keep the product name as the user wrote it, since a name like `rds-mysql` selects the
       // engine.
       $0.hasOnlyImpliedSettings
@@ -134,6 +142,7 @@ struct StoreChoice {
     return topic.options.compactMap { option -> (Archetype, Int)? in
       let scores = rankings.compactMap { $0.first { $0.option === option }?.score }
       guard scores.count == rankings.count, let archetype = input.catalog.archetype(option.id),
+        group.store?.kind.map(archetype.isOf) != false,
         scores.contains(where: { $0 > 0 }) || isNamed || isTables && option.id == "sql"
           || archetype.role == nil && archetype.products.contains(where: input.isRequired)
             && option.id != "memory"
@@ -461,7 +470,7 @@ struct StoreChoice {
       input.constraints.forbidden.isEmpty ? nil : "`forbidden`",
     ].compactMap(\.self)
     let items = codes(group.items.map(\.name)) ?? ""
-    if let product = group.store?.value.product?.value {
+    if let product = group.store?.value.vendorProduct?.value {
       return "The catalog has no layout of \(code(product)) that can hold \(items)"
         + (limits.isEmpty ? "." : " within \(English.list(limits)).")
     }
@@ -480,6 +489,11 @@ extension DataGroup {
 }
 
 extension Archetype {
+  fileprivate func isOf(_ kind: StoreKind) -> Bool {
+    isGeneral
+      ? kind == (isSQL ? .sql : .keyValue) : kind == storeKind && (role == nil || kind != .keyValue)
+  }
+
   /// Whether the kind of store holds ordinary records.
   var isGeneral: Bool {
     ["sql", "unsharded", "sharded-sql", "distributed-sql", "documents", "key-value"].contains(id)

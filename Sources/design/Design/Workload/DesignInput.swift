@@ -31,6 +31,8 @@ struct DesignInput: Sendable {
   private(set) var isVendorFree = false
   /// The scheme that the approach gives each item, which its product must implement.
   var schemes: [String: Scheme] = [:]
+  /// The regions that were added to resolve a conflict. They have no clients, and never lead.
+  var addedRegions: [String] = []
   /// The approach's other choices, from which the search for products starts.
   private(set) var start: Selection = [:]
   /// Whether a report on the approach has asked for point-in-time backups.
@@ -39,13 +41,11 @@ struct DesignInput: Sendable {
   let knownPlacements = Memo<[String?], [Placement]>()
   private let regionClasses = Memo<String, Int>()
 
-  /// The region that is assumed if the spec has none.
-  static let defaultRegion = "main"
   /// A link outage, in seconds, that marks a location as a device or site.
   private static let offlineOutage = 3600.0
   /// The keys of a store that lose their meaning if its product changes.
-  private static let productKeys = [
-    "product", "version", "settings", "replicas", "shards", "failover", "per",
+  static let productKeys = [
+    "product", "version", "settings", "replicas", "shards", "failover", "per", "replication",
   ]
 
   var spec: SystemDescription { analysis.description }
@@ -78,6 +78,7 @@ struct DesignInput: Sendable {
     var input = self
     input.schemes = sketch.schemes.filter { spec.data[$0.key] != nil }
     input.start = sketch.selection.filter { !$0.key.isAboutStore }
+    input.addedRegions = sketch.placements.compactMap(\.placement.witness?.region)
     input.prefersPointInTime = !spec.asksForPrice
     return input
   }
@@ -86,7 +87,7 @@ struct DesignInput: Sendable {
   func rebased(on variant: Analysis) -> DesignInput? {
     guard var input = DesignInput(variant) else { return nil }
     (input.isVendorFree, input.schemes) = (isVendorFree, schemes)
-    input.prefersPointInTime = prefersPointInTime
+    (input.prefersPointInTime, input.addedRegions) = (prefersPointInTime, addedRegions)
     return input
   }
 
@@ -183,7 +184,7 @@ struct DesignInput: Sendable {
     let first = all.filter { $0.value.kind == nil }.prefix(1).map(\.name)
     regions =
       [allowed, residency, first, all.prefix(1).map(\.name)].first { !$0.isEmpty }
-      ?? [Self.defaultRegion]
+      ?? [SystemDescription.defaultRegion]
     offline.removeAll(where: regions.contains)
   }
 
@@ -248,7 +249,7 @@ extension SystemDescription {
   /// Whether one of the user's own stores has a product.
   var declaresProduct: Bool {
     stores.entries.contains {
-      $0.value.product != nil && blueprints.owner(of: $0.name, in: "stores") == nil
+      $0.value.vendorProduct != nil && blueprints.owner(of: $0.name, in: "stores") == nil
     }
   }
 

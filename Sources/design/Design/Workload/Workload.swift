@@ -54,6 +54,14 @@ final class Workload: Sendable {
 
   func rate(of operation: OperationNode) -> Double { facts.budgets.rate(of: operation) }
 
+  /// Whether the stated load is at most one operation a minute. An omitted rate may be high.
+  var isHardlyUsed: Bool {
+    let requests = graph.operations.filter(\.isRequest)
+    return !requests.isEmpty && requests.allSatisfy { $0.value.rate != nil }
+      && graph.operations.reduce(0) { $0 + ($1.value.rate?.value.perSecond ?? 0) } * growth <= 1.0
+        / 60
+  }
+
   /// Whether the design chooses the item's store.
   func isOpen(_ item: DataNode) -> Bool {
     input.openItems.contains(item.name)

@@ -4,6 +4,7 @@ import Diagnostics
 import JSONDocument
 import Knowledge
 import SystemIO
+import SystemModel
 import DSDesignKit
 
 /// Commands for the catalog of products and their guarantees.
@@ -90,6 +91,12 @@ struct ProductsShow: ParsableCommand {
     common.apply()
     let knowledge = try common.session().knowledge()
     let names = settings.map { String($0.prefix { $0 != "=" }) }
+    if let kind = StoreKind(named: name) {
+      throw DiagnosticError(
+        "'\(name)' is a kind of store: \(kind.summary)", file: "products",
+        help:
+          "its guarantees follow from its `replication`, which 'dsdesign analyze' checks in a spec")
+    }
     guard let reference = knowledge.reference(to: name, settings: names) else {
       let near = Spelling.nearest(
         to: name, among: knowledge.products.flatMap { [$0.id, $0.name] + $0.otherNames })

@@ -101,7 +101,7 @@ struct ApproachText: Sendable {
   func reported(_ store: TargetDesign.NewStore) -> ReportedApproach.Store {
     .init(
       name: store.name, mustProvide: store.mustProvide,
-      examples: store.examples.map { ($0.title, $0.isManaged) },
+      examples: store.examples.map { ($0.title, $0.isManaged, $0.nodes) },
       additions: additions(to: store.name))
   }
 

@@ -74,9 +74,7 @@ struct ProposalPresenter: Sendable {
   private func approach(_ ordinary: ReportedApproach) -> ReportedApproach {
     var approach = ordinary
     approach.stores = design.stores.map(report.approach.reported)
-    (approach.hasProducts, approach.unneeded) = (
-      design.noProductReason == nil, report.approach.unneeded
-    )
+    (approach.isVendorFree, approach.unneeded) = (design.isVendorFree, report.approach.unneeded)
     return approach
   }
 
