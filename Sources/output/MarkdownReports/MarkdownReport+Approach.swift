@@ -101,8 +101,7 @@ extension MarkdownReport {
         MarkdownText.cell(Phrasing.capitalized($0))
       }
     }
-    let named = approach.stores.filter { approach.isVendorFree && !$0.examples.isEmpty }.groups(
-      by: examples)
+    let named = approach.storesWithExamples.groups(by: examples)
     let clauses = named.map {
       "for \(names($0, MarkdownText.code)), \(examples($0[0]).joined(separator: " or "))"
     }

@@ -80,8 +80,8 @@ package struct ReportedApproach: Sendable {
   /// The decisions, starting with the most influential.
   package let decisions: [Decision]
   package var stores: [Store] = []
-  /// Whether the stores have no products, so that the report gives examples.
-  package var isVendorFree = false
+  /// The stores for which the report names products as examples.
+  package var storesWithExamples: [Store] = []
   /// The common mechanisms, such as consensus, that a proposal does not need.
   package var unneeded: [String] = []
 

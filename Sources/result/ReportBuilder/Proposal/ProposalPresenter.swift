@@ -74,7 +74,10 @@ struct ProposalPresenter: Sendable {
   private func approach(_ ordinary: ReportedApproach) -> ReportedApproach {
     var approach = ordinary
     approach.stores = design.stores.map(report.approach.reported)
-    (approach.isVendorFree, approach.unneeded) = (design.isVendorFree, report.approach.unneeded)
+    approach.storesWithExamples = approach.stores.filter {
+      design.isVendorFree && !$0.examples.isEmpty
+    }
+    approach.unneeded = report.approach.unneeded
     return approach
   }
 
