@@ -76,6 +76,10 @@ struct SpecGenerator {
       guard isNeeded || (isUsual ? !random.oneIn(6) : random.oneIn(sparseness)) else { continue }
       pairs.append((field.key, value(field.syntax, of: field)))
     }
+    // A store's `replication` must not contradict the one in its `guarantees`.
+    if pairs.contains(where: { $0.key == "guarantees" }) {
+      pairs.removeAll { $0.key == "replication" }
+    }
     return .map(pairs)
   }
 
@@ -148,6 +152,7 @@ struct SpecGenerator {
       return random.pick(field.key == "count" ? [1, 1, 2] : [1, 2, 3, 3, 5, 12])
     }
     if field.key == "count" { return random.pick([7, 100]) }
+    if field.key == "replicas" { return random.pick([1, 1000]) }
     if case .count(let most) = field.bounds { return most }
     let least = field.bounds == .any && field.key != "pools" ? 0 : 1
     return random.pick([least, 1000, 2_147_483_647, 1_000_000_000_000_000])
@@ -157,6 +162,7 @@ struct SpecGenerator {
     switch field.key {
     case "product":
       if random.oneIn(12) { return random.pick(["custom", "ourbase\(nameSuffix)", "postgres:9"]) }
+      if random.oneIn(6) { return random.pick(StoreKind.allCases).rawValue }
       products.append(random.pick(FuzzFixtures.products))
       return products[products.count - 1].id
     case "version": return random.pick(["1", "3.4", "7.0", "16", "99999999999999999999", "new"])
