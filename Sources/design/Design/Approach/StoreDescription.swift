@@ -173,6 +173,8 @@ struct StoreDescription {
       return "a write waits for every in-sync replica, and needs at least \(write.quorum.least)"
     }
     if answers == 1 {
+      // A service that loses no write with a node waits for replicas that the spec does not list.
+      if store.isService, loss == nil { return nil }
       return scheme.hasLeader
         ? "only the leader acknowledges a write" : "a write waits for no other replica"
     }
