@@ -541,7 +541,7 @@ options:
     costs:
       - Each commit waits for a round trip to a standby.
       - >-
-        Commits block if all standbys are down.
+        Commits block if all standbys are down, unless a witness lets the primary continue alone.
       - A failover manager with its own quorum must decide on promotions and fence the old primary.
     steps:
       - milestone: placement
