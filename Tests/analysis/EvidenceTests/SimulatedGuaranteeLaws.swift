@@ -69,10 +69,8 @@ struct SimulatedGuaranteeLaws {
     for (fault, found) in harms {
       #expect(!(met.contains(.dataLoss) && found.contains(.lostWrites)), "\(fault)")
       #expect(!(met.contains(.consistency) && found.contains(.staleReads)), "\(fault)")
-      // An automatic failover that loses writes breaks the history too. An operator can wait instead.
-      #expect(
-        !(met.contains(.consistency) && found.contains(.lostWrites)) || store.contains("manual"),
-        "\(fault)")
+      // A failover that loses writes breaks the history too.
+      #expect(!(met.contains(.consistency) && found.contains(.lostWrites)), "\(fault)")
     }
   }
 

@@ -4,12 +4,13 @@ import SystemModel
 
 /// Checks the premise of every safety result: no failover loses writes or causes split brain.
 extension RequirementCheck {
-  /// The effect of an automatic failover on a store's write history. Manual failovers are left to
-  /// the operator's judgment.
+  /// The effect of a failover on a store's write history.
   enum History {
     case kept
     /// A failover loses the latest writes, which the spec's `data_loss` allows.
     case lossAccepted(StoreNode)
+    /// A failover loses the latest writes, unless its operator waits for a standby that has them.
+    case leftToOperator(StoreNode)
     case broken(Conclusion)
     /// The spec declares a failover, but not whether a replica has each acknowledged write.
     case notExamined(Conclusion)
@@ -20,7 +21,7 @@ extension RequirementCheck {
   /// - Parameter acceptsLoss: Whether `data_loss` can excuse a lost write.
   func histories(of items: [DataNode], acceptsLoss: Bool = true) -> [History] {
     unique(items).flatMap { item -> [History] in
-      guard let store = item.home, store.isSourceOfTruth, store.failsOverByItself else { return [] }
+      guard let store = item.home, store.isSourceOfTruth, store.failsOver else { return [] }
       // Writers without their own settings all have the same durability, so check only one of them.
       let writers =
         operationsWithSettings.filter { $0.writes.contains(identical: item) }
@@ -36,7 +37,7 @@ extension RequirementCheck {
   /// The effect of a failover on the store of an operation's lock. If the lock is lost, two clients
   /// can hold it with the same fencing token.
   func history(ofLockOf user: OperationNode) -> History {
-    guard let store = user.plan.lock.stated?.value.store, store.failsOverByItself else {
+    guard let store = user.plan.lock.stated?.value.store, store.failsOver else {
       return .kept
     }
     return history(of: store, for: user, acceptsLoss: false)
@@ -46,24 +47,32 @@ extension RequirementCheck {
   {
     if let split = store.unfencedFailover { return .broken(split) }
     let kept = durability(in: store, for: writer, within: 0, surviving: nil)
-    if kept.lacksReplicationMode, store.value.failover != nil, store.product == nil {
+    let isManual = store.scheme.isAutomatic != true
+    if kept.lacksReplicationMode, store.value.failover != nil, store.product == nil, !isManual {
       return acceptsLoss ? .lossAccepted(store) : .notExamined(kept)
     }
     guard kept.status == .notMet else { return .kept }
-    return acceptsLoss ? .lossAccepted(store) : .broken(kept.with(caveat: .lostWrite))
+    if acceptsLoss { return .lossAccepted(store) }
+    return isManual ? .leftToOperator(store) : .broken(kept.with(caveat: .lostWrite))
   }
 
   /// Downgrades or qualifies `conclusion` if a failover can break any of `histories`.
   func conditioning(_ conclusion: Conclusion?, on histories: [History]) -> Conclusion? {
     guard var conclusion, conclusion.status != .notMet else { return conclusion }
     var lossy: [StoreNode] = []
+    var operated: [StoreNode] = []
     for history in histories {
       switch history {
       case .kept: break
       case .lossAccepted(let store): lossy.append(store)
+      case .leftToOperator(let store): operated.append(store)
       case .broken(let reason): return reason
       case .notExamined(let reason): if conclusion.holds { conclusion = reason }
       }
+    }
+    if conclusion.status == .met, !operated.isEmpty {
+      conclusion = .metIf(
+        "an operator promotes a standby of \(operated.labels) only once it has every acknowledged write")
     }
     guard conclusion.holds, !lossy.isEmpty else { return conclusion }
     conclusion.reason +=
@@ -77,7 +86,9 @@ extension Conclusion {
 }
 
 extension StoreNode {
-  fileprivate var failsOverByItself: Bool { scheme.isAutomatic == true && copies ?? 1 > 1 }
+  fileprivate var failsOver: Bool {
+    (scheme.isAutomatic == true || value.failover?.value.mode?.value == .manual) && copies ?? 1 > 1
+  }
 
   /// `.notMet` if the old leader keeps working after an automatic failover, and otherwise `nil`.
   var unfencedFailover: Conclusion? {
