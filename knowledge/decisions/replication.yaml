@@ -466,8 +466,7 @@ options:
       - if: "!chooses_copies && store.writers.exists(o, o.needs.durability)"
         strength: strong
         why: >-
-          Every acknowledged write from {names(lossless_writers)} is on a second node, so promoting that node loses
-          nothing.
+          A commit from {names(lossless_writers)} waits for a standby, so promoting that standby loses nothing.
         sources: [{cite: klep17, at: ch. 5}]
       - if:
           - "!chooses_copies && !forgets_at_failover"

@@ -76,11 +76,13 @@ package struct ContextParagraph {
         MarkdownText.code(replica.place.value.description)
           + (replica.count.map { " (\($0.value))" } ?? "")
       }
-      return "of \(MarkdownText.code(store.name)) in \(Phrasing.subjects(places, limit: 7) { $0 })"
+      return (name: store.name, places: Phrasing.subjects(places, limit: 7) { $0 })
     }
-    return clauses.isEmpty
-      ? nil
-      : "This report places the replicas \(clauses.prefix(4).joined(separator: "; and those ")), starting with any leader."
+    let sentences = clauses.groups(by: \.places).map { alike in
+      let names = Phrasing.subjects(alike.map(\.name), limit: 4, style: MarkdownText.code)
+      return "This report places the replicas of \(names) in \(alike[0].places)."
+    }
+    return sentences.isEmpty ? nil : (sentences + ["A leader comes first."]).joined(separator: " ")
   }
 
   private var distance: String {

@@ -206,3 +206,11 @@ struct Mechanism {
     assume(.byzantine, "\(replication == "bft")")
   }
 }
+
+extension StoreNode {
+  /// The name of the consensus protocol; `nil` if the store has none.
+  package var protocolName: String? {
+    let usual = ["raft": "Raft", "paxos": "Paxos", "bft": "a protocol of the PBFT family"]
+    return scheme.replication.flatMap { product?.protocols[$0] ?? usual[$0] }
+  }
+}

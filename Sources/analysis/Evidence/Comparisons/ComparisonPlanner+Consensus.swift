@@ -23,8 +23,9 @@ extension ComparisonPlanner {
           ? today : variant(of: today, on: places, kind)
       else { return nil }
       let shape = CommitShape(option.built)
+      let own = kind == today.kind ? graph.store(name)?.protocolName : nil
       return option.titled(
-        "\(shape.algorithm ?? ""), \(shape.acknowledgments) of \(shape.nodes)"
+        "\(simulated(shape, for: own)), \(shape.acknowledgments) of \(shape.nodes)"
           + (kind.isByzantine ? "" : " (no node may lie)"))
     }
     guard options.count == kinds.count, let region = options.clientRegions.first else { return nil }

@@ -29,16 +29,25 @@ extension ComparisonPlanner {
     guard elects || today.kind == .synchronous, group.count > 2, let other else { return nil }
     let (primary, voters) = elects ? (other, today) : (today, other)
     let shape = CommitShape(voters.built)
+    let own = elects ? graph.store(name)?.protocolName : nil
+    let algorithm = simulated(shape, for: own)
     let options = [
       primary.titled("A primary with a synchronous standby, \(primary.timeoutText)"),
       voters.titled(
-        "\(shape.algorithm ?? ""), \(shape.acknowledgments) of \(shape.nodes), \(voters.timeoutText)"
+        "\(algorithm), \(shape.acknowledgments) of \(shape.nodes), \(voters.timeoutText)"
       ),
     ]
     let result = met([.recoveryTime, .tolerateFaults, .survive], by: writer.name)
     return crashes(
       of: name, writer.name, options, elects ? .kept(for: result) : .sufficient(for: result),
       TradeOff(option: "consensus"), topic: .replication)
+  }
+
+  /// The name of a simulated consensus algorithm, and of the store's protocol if that differs.
+  func simulated(_ shape: CommitShape, for protocolName: String?) -> String {
+    let algorithm = shape.algorithm ?? ""
+    guard let protocolName, !protocolName.contains(" "), !algorithm.hasSuffix(protocolName) else { return algorithm }
+    return "\(protocolName) (simulated as \(algorithm))"
   }
 
   /// Compares a store's failover timeout before and after its fix.

@@ -38,11 +38,7 @@ struct StoreDescription {
       losesAtFailover: scheme.hasLeader && store.provided[.losesAcknowledged] == "failover")
   }
 
-  /// The name of the consensus protocol; `nil` if the store has none.
-  private var protocolName: String? {
-    let usual = ["raft": "Raft", "paxos": "Paxos", "bft": "a protocol of the PBFT family"]
-    return scheme.replication.flatMap { store.product?.protocols[$0] ?? usual[$0] }
-  }
+  private var protocolName: String? { store.protocolName }
 
   /// The mechanism as a noun phrase; `nil` if the phrase of its option is exact.
   var phrase: String? {
@@ -53,6 +49,15 @@ struct StoreDescription {
     }
     guard scheme.tolerance == .majority, let protocolName, waitsForMajority else { return nil }
     return protocolName.contains(" ") ? protocolName : "\(protocolName) consensus"
+  }
+
+  /// A primary and its standbys, as a noun phrase; `nil` for any other mechanism.
+  var primaryAndStandbys: String? {
+    let standbys = members.count(where: \.holdsData) - 1
+    guard scheme.tolerance == .leaderBased, scheme.hasLeader, standbys > 0, !hidesNodes else { return nil }
+    let mode = access.write.quorum.answers > 1 ? "a synchronous" : "an asynchronous"
+    return "a primary with "
+      + (standbys == 1 ? "\(mode) standby" : "\(mode.drop { $0 != " " }.dropFirst()) standbys")
   }
 
   var sentences: [String] {

@@ -82,7 +82,9 @@ extension TargetDesign.NewStore {
       layout.fewestRegions > 1 && kind != .cdn && kind != .device
       ? " \(layout.phrase)" : ""
     title = (placement.isSharded ? "sharded " : "") + product + spread
-    summary = kind == .cdn ? product : "\(product) \(Self.location(of: profile, placement))"
+    let isDatabase = placement.offering.isVendorFree && placement.archetype.phrase == nil
+    let described = isDatabase ? StoreDescription(store, in: analysis).primaryAndStandbys : nil
+    summary = kind == .cdn ? product : "\(described ?? product) \(Self.location(of: profile, placement))"
 
     mustProvide = placement.mustProvide
     lazyExamples = Once { [name, load = profile.load] in
