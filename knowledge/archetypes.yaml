@@ -1,6 +1,7 @@
 # The layouts that each product can have, for new stores and for the advice on existing ones. decisions/ says which kind
 # of store suits which data. products/ has each product's guarantees, from which a layout's data loss and failover time follow.
 #
+# A store without a product has the figures of its kind, and a `custom` one the write rate of `engine`, the highest.
 # Every number in this file is a planning figure: a conservative point at which to prefer the next design, not a product
 # limit. A store's `tested_load` replaces the figures for that store. Rates are per second, and times are in seconds.
 
@@ -763,7 +764,7 @@ archetypes:
   columns:
     name: warehouse
     say: a column store
-    kind: key-value
+    kind: column-store
     replication: sync-standbys
     offers: [aggregates]
     shard: {writes: 200k, size: 20TB}

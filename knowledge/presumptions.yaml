@@ -93,6 +93,13 @@ restore_tests:
   settled_by: "restore_tested: true"
   missing: often
 
+load_tests:
+  does: shows that the store sustains this load
+  without: {store.sustains_load: false}
+  settled_by: "tested_load: {writes: 20k/s}"
+  ask: Has a load test, or production, shown that the store sustains this load?
+  missing: often
+
 retry_deadlines:
   does: stops retries before the idempotency key expires
   without:

@@ -126,16 +126,16 @@
   title: "Capacity: the load exceeds what the store is known to handle"
   category: scaling-limit
   cause: over-capacity
-  severity: medium
+  severity: high
   for: store
-  let:
+  let: &keyed
     keyed: store.data.filter(d, known(d.key))
-  when: "store.load_factor > (store.load_is_tested ? 1.0 : 3.0)"
+  when: known(store.sustains_load) && !store.sustains_load
   unless: *far_above
   harm: "{store.name} may not keep up with its load."
   message: "{store.name} must handle {store.load_text}."
   why: A planning figure is a conservative rule of thumb. Only a load test shows what your hardware and queries sustain.
-  instead:
+  instead: &more_capacity
     - if: store.load_measure in ['searches', 'searched_size']
       say: Serve the searches from a search store that follows {store.name}, or add shards to {store.name}.
       decision: which store serves the searches
@@ -159,7 +159,7 @@
       also: If the writes are combined into batches, declare `batch` and `rows`.
     - also: If it already sustains this load, record that under `tested_load`.
   test: the load that {store.name} sustains on its hardware
-  record:
+  record: &tested_load
     - if: store.load_measure in ['writes', 'rows_written']
       say: ".tested_load.writes: {int(max_of([store.write_rate, sum(store.data.map(d, d.peak_writes))]) + 0.999)}/s"
     - if: store.load_measure in ['reads', 'fresh_reads']
@@ -193,6 +193,10 @@
         operations: {sum: {reads: {events: {query: aggregate}}}}
       - stores: &sharded {db: {product: postgresql, shards: 20}}
         data: {records: {store: db, size: 100TB, largest_tenant: 40%}}
+      - {stores: {db: {product: sql}}, data: *events, operations: {ingest: {writes: events, rate: 30k/s}}}
+      - {stores: {db: {product: cache}}, data: *events, operations: {ingest: {writes: events, rate: 150k/s}}}
+      - {stores: {db: {product: custom}}, data: *events, operations: {ingest: {writes: events, rate: 400k/s}}}
+      - {stores: {bus: {product: queue, role: broker, shards: 3}}, operations: {send: {publishes: {Sent: {to: bus}}, rate: 90k/s}}}
       - stores: *postgres
         data: {events: {store: db, item_size: 2KB, expires_after: 400d}}
         operations: {ingest: {writes: {events: {update: insert}}, rate: 8k/s}}
@@ -208,6 +212,35 @@
       - {stores: *postgres, data: *history, operations: {sum: {reads: {events: {query: aggregate, by: customer-id}}}}}
       - {stores: *sharded, data: {records: {store: db, size: 100TB, largest_tenant: 2%}}}
       - {stores: *postgres, data: {events: {store: db, size: 80TB, compression: 10}}}
+
+- id: load-above-planning-figure
+  title: "Capacity: the load is above the planning figure"
+  category: scaling-limit
+  cause: over-capacity
+  severity: medium
+  for: store
+  let: *keyed
+  when: store.load_factor < 3.0 && !store.load_is_tested && !store.sustains_load
+  harm: "{store.name} may not keep up with its load."
+  message: "{store.name} must handle {store.load_text}."
+  why: A planning figure is a conservative rule of thumb. Only a load test shows what your hardware and queries sustain.
+  instead: *more_capacity
+  test: the load that {store.name} sustains on its hardware
+  record: *tested_load
+  points: [store.product]
+  sources: [{cite: sre16, at: "ch. 22"}]
+  milestone: capacity
+  examples:
+    caught:
+      - {practices: &untested {load_tests: false}, stores: *postgres, data: *events, operations: &busy {ingest: {writes: events, rate: 15k/s}}}
+      - {practices: *untested, stores: {db: {product: key-value}}, data: *events, operations: *busy}
+    presumed:
+      - {stores: *postgres, data: *events, operations: *busy}
+      - {stores: {db: {product: sql}}, data: *events, operations: *busy}
+    allowed:
+      - {stores: {db: {product: sql, shards: 3}}, data: *events, operations: *busy}
+      - {stores: {db: {product: cache}}, data: *events, operations: *busy}
+      - {stores: {db: {product: sql, tested_load: {writes: 20k/s}}}, data: *events, operations: *busy}
 
 - id: oversized-cluster
   title: "Scale mismatch: a large cluster for a tiny load"

@@ -49,8 +49,10 @@ extension Worksheet {
           (model.executions(of: operation, .peak) * model.events(perRunOf: operation)).low * events
         let item = payload(of: operation, in: store)
         writes += rate
-        // For comparison with `tested_load`, count each message as a write.
-        if store.value.testedLoad != nil { load.measures[.writes, default: 0] += rate }
+        // Count each message as a write, unless the product's own quotas limit the messages.
+        if store.value.testedLoad != nil || store.kind != nil {
+          load.measures[.writes, default: 0] += rate
+        }
         bytes += rate * (item?.itemBytes ?? 0)
         sized += [item].compactMap(\.self)
       }

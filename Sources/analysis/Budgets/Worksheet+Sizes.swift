@@ -96,7 +96,7 @@ extension Worksheet {
     return share.isZero ? shards : shards.capped(at: .one / share)
   }
 
-  /// Returns the load on every store. Reads behind a cache do not count.
+  /// Returns the load on every store. Reads behind a cache do not count for its source.
   func storeLoads() -> [String: StoreLoad] {
     var loads: [String: StoreLoad] = [:]
     var searched: [String: Set<String>] = [:]
@@ -117,7 +117,13 @@ extension Worksheet {
       let direct = reads.filter { $0.cache.value == nil }
       for store in unique(direct.flatMap(\.stores)) {
         add(.reads, 1, to: store)
-        if operation.value.readsFrom?.value == .leader { add(.freshReads, 1, to: store) }
+        let isFresh =
+          operation.value.readsFrom?.value == .leader
+          || store.kind != nil && !operation.readsFromNonLeader
+        if isFresh { add(.freshReads, 1, to: store) }
+      }
+      for cache in unique(reads.compactMap(\.cache.value)) where cache.kind != nil {
+        add(.reads, 1, to: cache)
       }
       for read in direct {
         let index = read.query.value == .key ? nil : read.stores.first(where: \.isProjection)

@@ -77,10 +77,13 @@ package struct Archetype: Sendable {
   package enum Kind: String, Sendable {
     case sql, memory, objects, search, columns, log, queue, cdn, device, engine
     case shardedSQL = "sharded-sql"
+    case keyValue = "key-value"
   }
 
   package var kind: Kind? { Kind(rawValue: id) }
   package var isSQL: Bool { id.hasSuffix("sql") }
+  /// Whether one node of each shard holds all of its data, and accepts all of its writes.
+  package var hasSinglePrimary: Bool { shard[.writes] == nil && envelope[.writes] != nil }
 
   package struct Offering: Sendable {
     package enum Property: String, Sendable, CaseIterable {

@@ -322,6 +322,7 @@ package final class StoreNode: ComponentNode, @unchecked Sendable {
     switch kind {
     case .sql?: .relational
     case .keyValue?: .keyValue
+    case .columnStore?: .analytics
     case .cache?: .cache
     case .queue?: .queue
     case .objectStore?: .object

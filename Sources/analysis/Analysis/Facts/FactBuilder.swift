@@ -75,7 +75,7 @@ struct FactBuilder: @unchecked Sendable {
   private func finish(_ system: Expressions.Record) {
     fillSystem(system)
     CatalogFacts(base: base, graph: graph).fill()
-    FitFacts(graph: graph, knowledge: knowledge, loads: base.budgets.loads).fill()
+    FitFacts(graph: graph, knowledge: knowledge, budgets: base.budgets).fill()
     DeployabilityFacts(base: base, graph: graph, knowledge: knowledge).fill()
     collectSubjects(system)
   }

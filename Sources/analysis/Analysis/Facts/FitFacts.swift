@@ -9,7 +9,7 @@ import TextFormatting
 struct FitFacts {
   let graph: Graph
   let knowledge: KnowledgeBase
-  let loads: [String: StoreLoad]
+  let budgets: BudgetSheet
 
   /// A cluster with this many nodes is oversized if one primary would be almost idle.
   private static let largeCluster = 7
@@ -45,103 +45,31 @@ struct FitFacts {
     RecordField(
       name: "load_is_tested", type: .bool, meaning: "`load_factor` is based on `tested_load`."),
     RecordField(
+      name: "sustains_load", type: .bool,
+      meaning:
+        "False above `tested_load` or at three times a planning figure, and unknown between one and three times."
+    ),
+    RecordField(
       name: "oversized", type: .bool,
       meaning: "The store is a large cluster, and one primary would be almost idle under its load."),
   ]
 
   func fill() {
     for store in graph.stores {
-      let load = store.role == .cache || store.isLocal ? [:] : loads[store.name]?.measures ?? [:]
-      let archetype =
-        load.isEmpty ? nil : store.product.flatMap { knowledge.archetypes.archetype(of: $0.id) }
-      let tightest = tightest(store, load, archetype)
+      let capacity = StoreCapacity(store, in: graph, budgets, knowledge)
+      let tightest = capacity.usages.first
       let values: [Value] = [
         .string(store.family?.rawValue ?? ""), .string(store.product?.platform ?? ""),
         .bool(store.product?.managed == Hosting.none),
-        .bool(archetype.map(Self.hasSinglePrimary) ?? false), .double(tightest?.factor ?? 0),
-        .string(tightest?.text ?? ""), .string(tightest?.measure.rawValue ?? ""),
-        .double(loads[store.name]?.statedRequests ?? 0), .bool(tightest?.isTested ?? false),
+        .bool(capacity.archetype?.hasSinglePrimary ?? false), .double(tightest?.factor ?? 0),
+        .string(capacity.text), .string(tightest?.measure.rawValue ?? ""),
+        .double(budgets.loads[store.name]?.statedRequests ?? 0), .bool(tightest?.isTested ?? false),
+        capacity.isSufficient.map(Value.bool) ?? .unknown(UnknownFacts()),
         .bool(isOversized(store)),
       ]
       for (field, value) in zip(Self.fields, values) {
         store.record.values[store.record.type.index(of: field.name)!] = value
       }
-    }
-  }
-
-  private static func hasSinglePrimary(_ archetype: Archetype) -> Bool {
-    archetype.shard[.writes] == nil && archetype.envelope[.writes] != nil
-  }
-
-  private typealias Fit = (measure: LoadMeasure, factor: Double, text: String, isTested: Bool)
-
-  private func tightest(_ store: StoreNode, _ load: [LoadMeasure: Double], _ archetype: Archetype?)
-    -> Fit?
-  {
-    let stated = store.value.testedLoad?.value
-    let tested: [LoadMeasure: Double?] = [
-      .writes: stated?.writes?.value.perSecond, .reads: stated?.reads?.value.perSecond,
-      .size: stated?.size.map { Double($0.value.bytes) },
-    ]
-    let measures = LoadMeasure.allCases.compactMap { measure -> Fit? in
-      // If the spec gives a `tested_load`, skip finer measures such as rows written, because the
-      // load test already ran the real queries and batches.
-      guard var demand = load[measure],
-        measure == measure.base || tested[measure.base] ?? nil == nil
-      else { return nil }
-      let tested = tested[measure] ?? nil
-      guard let limit = tested ?? archetype.flatMap({ planned(measure, store, $0) }), limit > 0
-      else { return nil }
-      if measure == .rowsWritten, demand <= load[.writes] ?? 0 { return nil }
-      // If the catalog has no separate limit on rows written, count every row as one write.
-      if measure == .writes, tested == nil, archetype?.envelope[.rowsWritten] == nil {
-        demand = load[.rowsWritten] ?? demand
-      }
-      let basis = tested == nil ? "a planning figure" : "a tested load"
-      return (
-        measure, demand / limit,
-        "\(measure.text(demand)), against \(basis) of \(measure.amount(limit))", tested != nil
-      )
-    }.sorted { $0.factor > $1.factor }
-    guard var worst = measures.first else { return nil }
-    for other in measures.dropFirst() where other.factor > 1 { worst.text += ", and \(other.text)" }
-    if let usable = loads[store.name]?.usableShards, !worst.isTested,
-      usable < Double(store.value.shards?.value ?? 1)
-    {
-      worst.text += ", because one shard must hold the largest tenant"
-    }
-    return worst
-  }
-
-  private func planned(_ measure: LoadMeasure, _ store: StoreNode, _ archetype: Archetype)
-    -> Double?
-  {
-    guard measure != .reads, archetype.role == nil else { return nil }
-    let value = store.value
-    let nodes = value.replicas.values.reduce(0.0) { $0 + Double($1.count?.value ?? 1) }
-    // If the store is deployed per edge site or device, its total capacity is unknown unless the
-    // spec gives the `count` of sites or devices.
-    let regions = store.allRegions.compactMap {
-      graph.description.topology?.value.regions[$0]?.value
-    }
-    if value.per != nil, regions.contains(where: { $0.kind != nil && $0.count == nil }) {
-      return nil
-    }
-    let deployments = Double(store.deployments(in: graph.description))
-    let parts = (loads[store.name]?.usableShards ?? 1) * Double(value.run.cells?.value ?? 1)
-    if Self.hasSinglePrimary(archetype) {
-      // Replicas add capacity for row reads and searches, because these reads tolerate stale data
-      // and need not go to the primary.
-      let instances =
-        [.rowsRead, .searches].contains(measure) ? max(nodes, deployments) : deployments
-      return archetype.envelope[measure].map { $0 * parts * instances }
-    }
-    if archetype.shard[measure] == nil, let limit = archetype.envelope[measure] { return limit }
-    // The capacity of a managed service is unknown, as it adds nodes that the spec does not list.
-    guard nodes > 0, store.product?.managed != .only else { return nil }
-    let offering = archetype.products.first { $0.id == store.product?.id }
-    return (offering?.shard[measure] ?? archetype.shard[measure]).map {
-      $0 * parts * max(nodes / 3, 1)
     }
   }
 
@@ -167,10 +95,6 @@ extension DataItem {
 }
 
 extension LoadMeasure {
-  /// The key of the spec's `tested_load` that this measure falls under: size, writes or reads.
-  fileprivate var base: LoadMeasure {
-    isSize ? .size : [.writes, .rowsWritten, .writeBytes].contains(self) ? .writes : .reads
-  }
 
   package var isSize: Bool { [.size, .scannedSize, .searchedSize].contains(self) }
 

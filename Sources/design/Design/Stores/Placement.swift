@@ -54,9 +54,7 @@ struct Placement: Sendable {
   var product: String {
     (offering.isVendorFree ? archetype.storeKind?.rawValue : nil) ?? offering.id
   }
-  var hasSinglePrimary: Bool {
-    archetype.shard[.writes] == nil && archetype.envelope[.writes] != nil
-  }
+  var hasSinglePrimary: Bool { archetype.hasSinglePrimary }
 
   /// The ID of the layout whose settings and notes apply. A product without a `home-regions` layout
   /// uses its `one-region` layout in each home region.

@@ -16,6 +16,7 @@ public struct Practices: Record {
   public var backups: Stated<Bool>?
   public var restoreTests: Stated<Bool>?
   package var retryDeadlines: Stated<Bool>?
+  package var loadTests: Stated<Bool>?
 
   public init() {}
 
@@ -58,6 +59,9 @@ public struct Practices: Record {
     Field(
       "retry_deadlines", \.retryDeadlines, "Retries stop before their idempotency key expires.",
       affects: [.exactlyOnce])
+    Field(
+      "load_tests", \.loadTests, "A load test has shown that each store sustains its load.",
+      affects: [])
   }
 
   /// The practices that the spec declares, by key.

@@ -3,6 +3,7 @@
 package enum StoreKind: String, Sendable, CaseIterable {
   case sql
   case keyValue = "key-value"
+  case columnStore = "column-store"
   case cache, queue
   case objectStore = "object-store"
 
@@ -14,6 +15,7 @@ package enum StoreKind: String, Sendable, CaseIterable {
     switch self {
     case .sql: "any relational database, with transactions at read committed"
     case .keyValue: "any store with atomic writes to one key"
+    case .columnStore: "any store of compressed columns, which is loaded in batches"
     case .cache: "any in-memory store, which writes nothing to disk"
     case .queue: "any message broker"
     case .objectStore: "any store of files"

@@ -32,12 +32,10 @@ extension RequirementCheck {
           let isReached = part.run.limits.values.contains {
             $0.now?.value.magnitude ?? 0 >= $0.at?.value.magnitude ?? .infinity
           }
-          let store = part as? StoreNode
+
           return [
             key("limits", of: part, "a limit that is already reached", if: isReached),
-            key(
-              "tested_load", of: part, "a load above the tested one",
-              if: store?.value.testedLoad != nil && store?.loadFactor?.factor ?? 0 > 1),
+            (part as? StoreNode)?.overload(isNew: graph.description.isNew),
           ]
         }
     default: return []
@@ -83,5 +81,14 @@ extension StoreNode {
       case .string(let text)? = record["load_text"]
     else { return nil }
     return (factor, text)
+  }
+
+  /// Why no estimate holds for the store's users; `nil` unless its load is too high. A new system has
+  /// no record of sustaining more than the planning figure.
+  fileprivate func overload(isNew: Bool) -> Conclusion? {
+    guard let (factor, load) = loadFactor else { return nil }
+    let isKnown = if case .bool(false)? = record["sustains_load"] { true } else { false }
+    guard isKnown || isNew && factor > 1 + 1e-9 else { return nil }
+    return .notShown("\(label) must handle \(load)", at: self)
   }
 }
