@@ -406,6 +406,78 @@
       - {topology: *apart, requirements: {byzantine: true, latency: {p99: 1s}}, data: {notes: {}}, operations: *note-anywhere}
       - {topology: *apart, requirements: {latency: {p99: 50ms}}, data: {notes: {}}, operations: *note-anywhere}
 
+- id: current-read-too-far
+  title: "Latency conflict: a current read must reach a distant leader"
+  category: requirements-conflict
+  severity: high
+  threatens: [latency]
+  for: operation
+  let:
+    is_new: *is_new
+    target_of_read: operation.requirements.latency[operation.latency_percentile]
+  when:
+    - is_new && !operation.is_write && size(operation.calls) == 0 && !known(operation.requirements.staleness)
+    - operation.needs_latest || known(operation.reads_from) && operation.reads_from == 'leader'
+    - "'latency' in operation.gaps && size(operation.client_regions) > 1 && operation.latency_cause_kind in ['store', 'network']"
+    - operation.reads.exists(d, !d.has_homes && d.stores.exists(s, !known(s.per) && !s.multi_writer))
+    - "!known(operation.floor) || operation.floor == duration('0s') || operation.floor > target_of_read"
+  message: >-
+    {operation.name} must return the latest write within {target_of_read}, but one leader cannot be that close to its
+    clients in {names(operation.client_regions)}.
+  why: A replica can answer alone only if every write waits for it.
+  instead: Let each region hold a read lease, allow stale reads, or give each row a home region.
+  points: [operation.requirements.latency]
+  sources: [{cite: abadi12}]
+  milestone: consistency
+  conflict:
+    title: "{operation.name} cannot read one leader within its latency SLO"
+    between: [operation.requirements.latency]
+    explains: [slower-than-the-target]
+    relaxations:
+      - to: Give a replica in each region a read lease, so that it answers {operation.name} alone.
+        favours: correctness
+        cost: Every write waits for all regions, and for a lease to expire if one is cut off.
+        decision: which store offers read leases
+        record: .reads_from
+      - to: Read the nearest replica, within a staleness bound.
+        favours: latency
+        gives: [consistency]
+        cost: A read can miss the latest writes.
+        decision: how old a value may be
+        record: .requirements.staleness
+      - to: Give each row a home region, near the clients that use it.
+        favours: latency
+        cost: A request for another region's row is as slow as before.
+        decision: how a row's home is chosen
+        record: "data.{operation.reads}.home: per-item"
+  examples:
+    caught:
+      - system: &greenfield_bank {name: bank, stage: greenfield}
+        topology: &continents {regions: {us: {}, eu: {}, asia: {}}}
+        stores: &global_group {db: {product: sql, replicas: [us, eu, asia], replication: raft}}
+        data: &balances {accounts: {store: db, class: money}}
+        operations:
+          balance: {from: [us, eu], reads: accounts, requirements: {consistency: linearizable, latency: {p99: 20ms}}}
+      - system: *greenfield_bank
+        topology: {regions: {us: {}, eu: {}, asia: {}}, links: [{between: [us, eu], rtt: 80ms}, {between: [us, asia], rtt: 150ms}, {between: [eu, asia], rtt: 200ms}]}
+        stores: *global_group
+        data: *balances
+        operations:
+          balance: {from: [us, asia], reads: accounts, requirements: {consistency: linearizable, latency: {p99: 100ms}}}
+    allowed:
+      - system: *greenfield_bank
+        topology: *continents
+        stores: *global_group
+        data: *balances
+        operations:
+          balance: {from: [us, eu], reads: accounts, requirements: {consistency: linearizable, latency: {p99: 1s}}}
+      - system: *greenfield_bank
+        topology: *continents
+        stores: *global_group
+        data: *balances
+        operations:
+          balance: {from: [us, eu], reads: accounts, reads_from: nearest, requirements: {staleness: 1m, latency: {p99: 20ms}}}
+
 - id: validators-share-a-domain
   title: "Too few failure domains: one of them holds a third of the validators"
   category: requirements-conflict

@@ -251,6 +251,39 @@
       - {stores: *mysql, data: *hot, operations: {count: {writes: views, update: increment, rate: 12k/s, batch: {wait: 1s}}}}
       - {stores: *mysql, data: *hot, operations: {count: {writes: views, update: increment, rate: 2k/s}}}
 
+- id: lock-over-capacity
+  title: "Lock contention: more runs need the lock than it can serve"
+  category: scaling-limit
+  severity: medium
+  for: operation
+  let:
+    hold: min_of(operation.duration.map(p, seconds(operation.duration[p])))
+  when:
+    - known(operation.holds) && known(operation.duration) && known(operation.rate) && !known(operation.every)
+    - system.coordination.exists(c, c.name == operation.holds && known(c.purpose) && c.purpose == 'mutual-exclusion')
+    - "!operation.writes.exists(d, known(d.key))"
+    - operation.rate * hold > 1.0
+  harm: Runs of {operation.name} queue for the lock without end.
+  message: >-
+    At its rate, about {int(operation.rate * hold + 0.999)} runs of {operation.name} are in progress at once, but
+    {names([operation.holds])} admits one at a time.
+  why: A lock serves one run for each period that it is held, however many instances there are.
+  instead: Take a separate lock for each row that a run changes, and declare that row's `key`. Otherwise shorten the run.
+  decision: which key each lock covers
+  record: "data.{operation.writes}.key"
+  points: [operation.holds]
+  sources: [{cite: klep17, at: ch. 6}]
+  milestone: capacity
+  examples:
+    caught:
+      - coordination: &one_lock {lock: {purpose: mutual-exclusion}}
+        data: {files: {}}
+        operations: &long_runs {rewrite: {rate: 20/s, duration: 45s, holds: lock, writes: files}}
+      - {coordination: *one_lock, data: {files: {}}, operations: {rewrite: {rate: 100/s, duration: 20ms, holds: lock, writes: files}}}
+    allowed:
+      - {coordination: *one_lock, data: {files: {key: file-id}}, operations: *long_runs}
+      - {coordination: *one_lock, data: {files: {}}, operations: {rewrite: {rate: 1/m, duration: 45s, holds: lock, writes: files}}}
+
 - id: push-rate-exceeded
   title: "Fan-out overload: a service pushes more messages than it can send"
   category: scaling-limit

@@ -23,6 +23,10 @@ package struct BudgetSheet: Sendable {
   /// For each item whose declared `size` is far too small, the calculation that contradicts it.
   package private(set) var understatedSizes: [String: String] = [:]
 
+  /// For each busy item of a new system without `hottest_key` or `items`, its budget if one key got
+  /// every update.
+  package private(set) var unknownShares: [String: Budget] = [:]
+
   /// Creates an empty budget sheet.
   package init() {}
 
@@ -44,7 +48,7 @@ package struct BudgetSheet: Sendable {
     loads = sheet.storeLoads()
     (rates, items) = sheet.workload()
     budgets = sheet.budgets.sorted { $0.utilization > $1.utilization }
-    unchecked = sheet.unchecked
+    (unchecked, unknownShares) = (sheet.unchecked, sheet.unknownShares)
     unboundedSlots = sheet.unboundedSlots
     workerPools = graph.services.compactMap { WorkerPool($0, in: model) }
   }
@@ -68,6 +72,7 @@ final class Worksheet {
   private(set) var budgets: [Budget] = []
   private(set) var unchecked: [UncheckedBudget] = []
   var unboundedSlots: [StoreNode] = []
+  var unknownShares: [String: Budget] = [:]
   /// For each broker, the largest backlog that any of its consumers accumulates during the peak.
   var backlogs: [String: Budget] = [:]
   /// For each service, the scenarios in which one of its consumers cannot keep up.

@@ -10,6 +10,10 @@ struct HotKey {
   let share: Estimate
   let operations: [OperationNode]
 
+  func of(_ operations: [OperationNode]) -> HotKey {
+    HotKey(item: item, store: store, share: share, operations: operations)
+  }
+
   func spreading(_ utilization: Double) -> String {
     // Use enough keys that each runs at half of the limit.
     "spread the hottest \(code(item.name)) key over at least \(counted(roundedUp(2 * utilization), "key"))"
@@ -31,25 +35,55 @@ extension DataNode {
 /// The `hot-key` budget, for data items and for streams and queues.
 extension Worksheet {
   func addHotKey(of item: DataNode) {
-    guard let share = item.hottestShare, let store = item.home else { return }
+    guard let store = item.home else { return }
+    let isNew = graph.description.isNew
+    guard let share = item.hottestShare ?? (isNew ? .one : nil) else { return }
     let operations = unique(item.writers + item.readers + model.readersOfCopies(of: item))
     // If the load is spread evenly over many keys, report the budget only near its limit.
     let isEven = item.value.hottestKey == nil && share.low < 1
     let flow = model.flow(.peak)
     if isEven, operations.reduce(0, { $0 + flow.rate(of: $1).low }) * share.low < 0.1 { return }
-    let hasLimit = [LimitName.keyWrites, .keyReads, .keyWriteBytes, .shardWrites].contains {
-      model.limit($0, of: store) != nil
-    }
-    let family = store.product?.family
-    guard hasLimit || [.relational, .document, .coordination].contains(family) else {
+    let key = HotKey(item: item, store: store, share: share, operations: operations)
+    guard item.hottestShare != nil else { return noteUnknownShare(of: key) }
+    guard let limits = limits(of: key) else {
       return isEven ? () : skip(.hotKey, item, needs: "product")
     }
-    let key = HotKey(item: item, store: store, share: share, operations: operations)
     add(.hotKey, item, degraded: [.coldCache, .retries]) { scenario in
-      (hasLimit ? productLimits(key, scenario) : lockedRow(key, scenario)).filter {
-        !isEven || $0.utilization >= Budget.tightFrom
+      // A new system has no record of keeping up, so its slowest plausible commit counts.
+      limits(scenario).filter {
+        !isEven || (isNew ? $0.worstUtilization : $0.utilization) >= Budget.tightFrom
       }
     }
+  }
+
+  /// The budgets of a key in each scenario; `nil` if nothing is known about its store.
+  private func limits(of key: HotKey) -> ((Budget.Scenario) -> [Budget])? {
+    let names = [LimitName.keyWrites, .keyReads, .keyWriteBytes, .shardWrites]
+    if names.contains(where: { model.limit($0, of: key.store) != nil }) {
+      return { self.productLimits(key, $0) }
+    }
+    if [.relational, .document, .coordination].contains(key.store.family) {
+      return { self.lockedRow(key, $0) }
+    }
+    guard let figure = key.store.archetype(in: knowledge.archetypes)?.keyWrites, !key.store.isLocal
+    else { return nil }
+    // As for a whole store, only three times the planning figure is certainly too much.
+    let planned = LoadModel.Limit(
+      value: Estimate(low: figure, high: 3 * figure),
+      note: "three times the planning figure", setting: nil)
+    return { self.productLimits(key, $0, planned: planned) + self.lockedRow(key, $0) }
+  }
+
+  /// Keeps the budget of an item whose updates are so many that an ordinary skew would overload a key.
+  private func noteUnknownShare(of key: HotKey) {
+    let updates = key.item.writers.filter { !$0.appends(to: key.item) && !$0.plan.needsLock }
+    guard updates.reduce(0, { $0 + model.flow(.peak).rate(of: $1).low }) >= 10,
+      let budget = limits(of: key.of(updates))?(.peak).max(by: {
+        $0.worstUtilization < $1.worstUtilization
+      }),
+      budget.utilization > 10
+    else { return }
+    unknownShares[key.item.name] = budget
   }
 
   /// Returns the number of times that one run accesses the key.
@@ -65,7 +99,9 @@ extension Worksheet {
       ? (rows.raised(to: batch) * key.share).capped(at: .one) : rows * key.share
   }
 
-  private func productLimits(_ key: HotKey, _ scenario: Budget.Scenario) -> [Budget] {
+  private func productLimits(
+    _ key: HotKey, _ scenario: Budget.Scenario, planned: LoadModel.Limit? = nil
+  ) -> [Budget] {
     func limit(_ names: LimitName...) -> LoadModel.Limit? {
       names.lazy.compactMap { self.model.limit($0, of: key.store) }.first
     }
@@ -89,7 +125,8 @@ extension Worksheet {
       return { rows in (size * rows).map { max(1, roundedUp($0 / unit)) } }
     }
     add(
-      limit(.keyWrites, .shardWrites), isWrite: true, .perSecond, cost: units(.writeUnit), "writes")
+      limit(.keyWrites, .shardWrites) ?? planned, isWrite: true, .perSecond,
+      cost: units(.writeUnit), "writes")
     add(limit(.keyReads), isWrite: false, .perSecond, cost: units(.readUnit), "reads")
     if let size {
       add(

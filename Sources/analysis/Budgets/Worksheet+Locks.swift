@@ -70,7 +70,7 @@ extension Worksheet {
     // The lock is held until the commit has reached its quorum.
     var trips = commitTrip(of: key.store) ?? 0
     let readsFirst = plan.accesses.contains { $0.item === key.item && $0.locksRow && !$0.isWrite }
-    if time.low == 0, key.store.product?.family == .relational {
+    if time.low == 0, key.store.family == .relational {
       time = guess(Self.commitTime, atLeast: time.high)
       trips = max(trips, zoneTrip(of: key.store) ?? 0)
     } else if time.low == 0, !readsFirst || trips <= Self.commitTime.best {

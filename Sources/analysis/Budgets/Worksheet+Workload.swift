@@ -31,13 +31,15 @@ extension Worksheet {
       return publishers + item.writers.filter { $0.appends(to: item) }
     }
     let origins = ([operation] + reach(from: operation, sources)).filter { sources($0).isEmpty }
-    let shares = origins.compactMap { origin -> Double? in
+    guard origins.contains(where: { $0.value.perDay != nil }) else { return nil }
+    var (average, total) = (0.0, 0.0)
+    for origin in origins {
       let peak = model.offered.rate(of: origin).low
-      return origin.value.perDay.flatMap {
-        peak > 0 ? min(1, Double($0.value) / 86400 / peak) : nil
-      }
+      let usual = origin.period == nil ? peak * averageShare.low : peak
+      average += origin.value.perDay.map { min(peak, Double($0.value) / 86400) } ?? usual
+      total += peak
     }
-    return shares.count == origins.count ? shares.max() : nil
+    return total > 0 ? average / total : nil
   }
 
   func workload() -> (rates: [String: OperationRate], items: [String: ItemLoad]) {

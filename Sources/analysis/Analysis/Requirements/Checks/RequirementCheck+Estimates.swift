@@ -50,7 +50,7 @@ extension RequirementCheck {
       },
       waits.map(Conclusion.init(exceeding:)), overloads(of: node),
       [
-        cold, busyRow(of: node), slowTransfer(by: node, within: limit),
+        cold, busyRow(of: node), unknownSkew(of: node), slowTransfer(by: node, within: limit),
         node.value.pushes == nil
           ? nil : .notExamined(.notModeled, "the delivery to other clients is not estimated"),
       ],
@@ -100,6 +100,13 @@ extension RequirementCheck {
     if estimate.share(withinMilliseconds: limit * 1000) < quantile {
       let reason = "\(estimated), which is above \(Unit.seconds.text(limit))"
       if estimate.assumesDistance {
+        // The median at a fifth of the distance is at least a fifth of the median.
+        if untimed.isEmpty, estimate.milliseconds(atQuantile: 0.5) / 5000 > limit {
+          return .notMet(
+            "\(reason), even at a fifth of the round trip of \(durationText(assumed[.crossRegion])) that is assumed between regions",
+            fix: nil
+          ).with(ratio: ratio, attained: attained, basis: .estimate)
+        }
         return .notShown(
           "it depends on a round trip that `topology.links` omits. With the assumed one, \(reason)"
         )
@@ -150,6 +157,18 @@ extension RequirementCheck {
       .notShown(
         "requests may queue for the busiest row of \($0.subject.label); set the `duration` of \(node.label)",
         at: $0.subject)
+    } ?? .satisfied
+  }
+
+  /// The condition that no key is too busy, if the spec does not say how the updates are spread.
+  private func unknownSkew(of node: OperationNode) -> Conclusion {
+    let budget = path(of: node).flatMap(\.writes).lazy.compactMap { [facts] in
+      facts.budgets.unknownShares[$0.name]
+    }.first
+    return budget.map {
+      .metIf(
+        "no row of \($0.subject.label) gets more than \(Unit.perSecond.text(rounded($0.limit.low, .down))) of the updates"
+      )
     } ?? .satisfied
   }
 

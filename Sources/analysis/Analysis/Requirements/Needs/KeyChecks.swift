@@ -156,8 +156,13 @@ struct KeyChecks {
       share * unique(item.writers).reduce(0) { $0 + (analysis.budgets.rates[$1.name]?.items ?? 0) }
     guard isNew, rate > 0 else { return nil }
     let load = "one key takes an estimated \(Unit.perSecond.text(rate)) of writes"
-    return rate < Self.busyKey
-      ? .met("\(load), against a planning figure of \(Unit.perSecond.text(Self.busyKey))")
+    // Inserts wait for no lock, so only the shard that holds the key limits them.
+    let kind =
+      item.writers.allSatisfy { $0.appends(to: item) }
+      ? item.home?.archetype(in: analysis.knowledge.archetypes) : nil
+    let limit = kind.flatMap { $0.shard[.writes] ?? $0.envelope[.writes] } ?? Self.busyKey
+    return rate < limit
+      ? .met("\(load), against a planning figure of \(Unit.perSecond.text(limit))")
       : .notShown("\(load), and no limit is known for \(item.stores.labels)")
   }
 
