@@ -83,6 +83,13 @@ store-time:
   meaning: Median processing time in a store for one simple read or write, excluding flush and network time.
   basis: planning
   field: stores.NAME.latency
+memory-time:
+  value: 0.1ms
+  meaning: >-
+    Median processing time in an in-memory store for one simple command. It is also the service's own time for a request
+    that uses nothing but memory.
+  basis: planning
+  field: stores.NAME.latency
 object-store-time:
   value: 50ms
   meaning: >-

@@ -89,6 +89,7 @@ package struct StoreShape: Hashable, Sendable {
   package var read: DelayModel?
   package var write: DelayModel?
   package var isObjectStore: Bool
+  package var isInMemory: Bool
   package var flushTime: DelayModel?
   /// The minimum interval between blocks. A write waits for the next block.
   package var blockMilliseconds: Double?
@@ -144,7 +145,7 @@ package struct StoreShape: Hashable, Sendable {
         spansZones: store.spans(node.place))
     }
     self.per = per
-    isObjectStore = store.isObjectStore
+    (isObjectStore, isInMemory) = (store.isObjectStore, store.isInMemory)
     ownership = Self.dataOwnership(store)
     isProduct = store.product != nil
     scheme = store.scheme

@@ -94,7 +94,9 @@ final class AccessLatency: Sendable {
   }
 
   /// The processing time of the service that runs an operation.
-  func work(of service: ServiceShape) -> LatencyTerm { stated(service.latency, else: .serviceTime) }
+  func work(of service: ServiceShape, on route: Route) -> LatencyTerm {
+    stated(service.latency, else: route.isInMemory ? .memoryTime : .serviceTime)
+  }
 
   /// Returns the latency of a service call, which is the round trip plus the response time.
   func call(_ service: ServiceShape, from place: Place) -> LatencyTerm {
@@ -167,7 +169,7 @@ final class AccessLatency: Sendable {
     }
     var time = stated(
       accessProtocol.isWrite ? shape.write : shape.read,
-      else: shape.isObjectStore ? .objectTime : .storeTime)
+      else: shape.isObjectStore ? .objectTime : shape.isInMemory ? .memoryTime : .storeTime)
     if isStatement, accessProtocol != .localWrite, accessProtocol != .quorumWrite {
       guard let leader = leader(shape, nodes, near: place) else { return nil }
       return table.sum(hop(place, leader.place), time)

@@ -30,6 +30,7 @@ final class LatencyModel: Sendable {
     let client: String
     let place: Place
     let shape: Int
+    let isInMemory: Bool
   }
 
   private let works = Mutex<[WorkKey: LatencyTerm?]>([:])
@@ -90,7 +91,8 @@ final class LatencyModel: Sendable {
       place = near
       consider([parts.hop(here, near)], LatencyCause(kind: .network))
       consider(
-        [parts.work(of: own)], LatencyCause(kind: .processing, isAssumed: own.latency == nil))
+        [parts.work(of: own, on: route)],
+        LatencyCause(kind: .processing, isAssumed: own.latency == nil))
     }
     if let duration = route.duration {
       consider([parts.specified(duration)], LatencyCause(kind: .processing))
@@ -141,9 +143,10 @@ final class LatencyModel: Sendable {
     -> LatencyTerm
   {
     let key = EntryKey(
-      client: client.region, place: place, shape: route.service.map { route.components[$0] } ?? -1)
+      client: client.region, place: place, shape: route.service.map { route.components[$0] } ?? -1,
+      isInMemory: route.isInMemory)
     if let known = entries.withLock({ $0[key] }) { return known }
-    let part = parts.table.sum(parts.hop(client, place), parts.work(of: service))
+    let part = parts.table.sum(parts.hop(client, place), parts.work(of: service, on: route))
     entries.withLock { $0[key] = part }
     return part
   }

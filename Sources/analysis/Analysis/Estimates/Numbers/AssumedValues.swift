@@ -19,6 +19,7 @@ public struct AssumedValues: Sendable {
     case linkLoss = "link-loss"
     case flush = "flush-time"
     case storeTime = "store-time"
+    case memoryTime = "memory-time"
     case objectTime = "object-store-time"
     case serviceTime = "service-time"
     case tailFactor = "tail-factor"
@@ -62,6 +63,7 @@ public struct AssumedValues: Sendable {
       case .linkLoss: 0.0001
       case .flush: 0.002
       case .storeTime: 0.0005
+      case .memoryTime: 0.0001
       case .objectTime: 0.05
       case .serviceTime: 0.001
       case .tailFactor: 5
@@ -147,6 +149,6 @@ public struct AssumedValues: Sendable {
 extension StoreNode {
   /// The assumed processing time of a request.
   var typicalTime: AssumedValues.Key {
-    isObjectStore ? .objectTime : .storeTime
+    isObjectStore ? .objectTime : isInMemory ? .memoryTime : .storeTime
   }
 }

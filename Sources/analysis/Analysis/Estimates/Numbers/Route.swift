@@ -40,6 +40,8 @@ struct Route: Hashable, Sendable {
   var refilled: [Int] = []
   /// Whether the operation is only an in-memory lookup inside its caller's process.
   var isInProcess = false
+  /// Whether the operation calls nothing, and every store that it uses is in memory.
+  var isInMemory = false
   /// The stores in which the operation acquires a lock.
   var locks: [Int] = []
   /// The stores in `locks` where the operation waits to acquire a lock on every run. `commitsLock`

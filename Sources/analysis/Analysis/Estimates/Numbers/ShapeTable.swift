@@ -213,6 +213,7 @@ struct ShapeTable: Sendable {
       (nodes[$0] as? StoreNode)?.isRefilledBySweeper == true
     }
     route.isInProcess = operation.isInProcess
+    route.isInMemory = operation.isInMemory
     let own = overridden[ObjectIdentifier(operation)]
     route.components = nodes.map { own?[ObjectIdentifier($0)] ?? known[ObjectIdentifier($0)] ?? 0 }
     if hasOneRegion {
@@ -269,13 +270,35 @@ extension OperationPlan.ItemAccess {
   }
 }
 
+extension OperationNode {
+  fileprivate var isInMemory: Bool {
+    let read = plan.reads.flatMap { read in
+      read.cache.value.flatMap { $0.value.cache?.value.hitRatio?.value.fraction == 1 ? [$0] : nil }
+        ?? read.stores
+    }
+    let used = read + writtenStores
+    return calls.isEmpty && publishes.isEmpty && !used.isEmpty
+      && used.allSatisfy { $0.isInMemory || $0.isInProcess }
+  }
+
+  /// Whether an increment in memory returns the value of a read, so that both take one round trip.
+  fileprivate func isAnswered(_ read: OperationPlan.ItemAccess, in step: OperationPlan.Step) -> Bool
+  {
+    read.stores.allSatisfy(\.isInMemory)
+      && step.writes.contains {
+        $0.item === read.item && [.increment, .decrement].contains($0.update.value)
+      }
+  }
+}
+
 extension Route.Stage {
   fileprivate init(
     _ step: OperationPlan.Step, of operation: OperationNode, assuming defaults: Graph.Defaults,
     index: (ComponentNode) -> Int
   ) {
     self.init(
-      reads: unique(step.reads.flatMap(\.stores)).map(index),
+      reads: unique(step.reads.filter { !operation.isAnswered($0, in: step) }.flatMap(\.stores))
+        .map(index),
       calls: step.calls.map { index($0.service) }, writes: step.writtenStores.map(index),
       milliseconds: step.listed?.duration?.value.inMilliseconds)
     func missRatio(_ cache: StoreNode?) -> Double { 1 - (cache.map(defaults.hitRatio(of:)) ?? 0) }
