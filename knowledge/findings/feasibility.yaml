@@ -1040,6 +1040,13 @@
         decision: how the sides divide the limit
         record: "data.{operation.bounded_writes}.escrow: true"
         pattern: crdt-counters
+      - if: at_risk.all(d, d.invariants == ['unique'] && d.only_appended)
+        to: If the system chooses the value, give each node its own prefix, or lease ranges of values to it in advance.
+        favours: availability
+        stance: ap
+        cost: Values are then unique without coordination, but users cannot choose them, and they are not in order.
+        decision: whether the system chooses the value, in which case `unique` needs no check
+        record: data.{at_risk}.invariants
       - if: spends_offline
         to: Accept every offline change, and record a shortfall if the total exceeds the bound.
         favours: simplicity
@@ -1507,6 +1514,7 @@
   title: "CAP conflict: a partition can outlast the staleness bound"
   category: requirements-conflict
   severity: medium
+  threatens: [staleness]
   for: operation
   let:
     max_age: operation.requirements.staleness

@@ -74,7 +74,16 @@ extension Worksheet {
       else { return nil }
       return Delay(time: span, cause: "retries", change: "stop retrying earlier")
     }
-    var all = outages(of: operation)
+    let relays = timedRoutes(to: operation).joined().compactMap(\.from.operation).filter {
+      !$0.consumes.isEmpty
+    }
+    var all =
+      outages(of: operation)
+      + unique(relays).flatMap(outages).map {
+        Delay(
+          time: $0.time, cause: $0.cause,
+          change: "exempt the work that starts behind that link from the deadline")
+      }
     if operation.plan.requirements.survive != nil {
       all += leases(of: operation)
     }

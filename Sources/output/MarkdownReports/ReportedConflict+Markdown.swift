@@ -26,7 +26,8 @@ extension ReportedConflict {
     case .followedWithNewFlow:
       "Analyze again after you choose, because some later steps may become unnecessary."
     case .taken: "This design assumes the recommended option."
-    case .open: "This design keeps your requirements. To take an option, change the spec."
+    case .open:
+      "This design takes none of these options, and the results show what it misses. To take one, change the spec."
     }
   }
 }

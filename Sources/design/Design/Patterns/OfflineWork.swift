@@ -105,10 +105,23 @@ enum OfflineWork {
           "retries": retries,
         ])
       figures["syncs"] = ""
+      figures.merge(backlog(at: workload.rate(of: operation), after: outage, input)) { $1 }
       figures[isOwner ? "owner" : "guest"] = ""
     }
     sketch.operations[name] = value
     return figures
+  }
+
+  /// The changes that an outage of every location leaves behind, and the time to drain them beside new ones.
+  private static func backlog(at rate: Double, after outage: Double?, _ input: DesignInput)
+    -> Figures
+  {
+    guard let outage, rate > 0 else { return [:] }
+    let intake = max(2 * rate, input.catalog.archetype(.shardedSQL)?.shard[.writes] ?? 0)
+    return [
+      "backlog": countText(rounded(rate * outage).rounded(.up)), "intake": rateText(intake),
+      "drain": timeText(roundTime(max(1, rate * outage / (intake - rate)))),
+    ]
   }
 
   private static let retries: YAMLValue = [

@@ -115,6 +115,10 @@ extension Shortfall {
     {
       return nil
     }
+    // No design keeps a copy fresh while it is cut off, so that miss must not count against serving it.
+    if checked.caveat == .outage, kind == .staleness, required.onPartition?.value == .continue {
+      return nil
+    }
     // Ignore requirements conflicts and near-universal findings, which do not tell designs apart.
     let category = result.finding.flatMap { $0.isPresumed ? nil : knowledge.category(of: $0.rule) }
     let isThreatened = category.map { !$0.isUsual && $0.id != "requirements-conflict" } == true

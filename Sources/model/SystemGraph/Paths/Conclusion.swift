@@ -28,6 +28,8 @@ package struct Conclusion: Sendable {
     case assumedShortfall
     /// A capacity limit on the operation's path is exceeded.
     case overloaded
+    /// A stated network partition lasts longer than the bound.
+    case outage
     /// The shortfall is within the error of an estimate.
     case rough
     /// A store can lose a write. The findings about `data_loss` give the details.

@@ -34,7 +34,9 @@ package struct CopyAges {
     depth += 1
     defer { depth -= 1 }
     let names = item.value.derivedFrom.values
-    item.age = names.isEmpty ? ageOfOriginal(item) : .oldest(names.map { age(of: item, from: $0) })
+    item.age =
+      names.isEmpty
+      ? ageOfOriginal(item) + uploads(of: item) : .oldest(names.map { age(of: item, from: $0) })
     guard item.stores.count > 1, let index = item.stores.first(where: \.isProjection) else {
       return
     }
@@ -63,6 +65,17 @@ package struct CopyAges {
         }
         let wait = updates.allSatisfy { $0 == .delete } ? nil : writer.deferral
         return DataAge(waits: [wait], isDeferred: wait != nil)
+      })
+  }
+
+  /// The lag of the changes that are made in another region, and that a consumer then brings to the store.
+  private func uploads(of item: DataNode) -> DataAge {
+    guard !item.value.writtenIn.isEmpty, let regions = item.home?.allRegions, !regions.isEmpty,
+      case let remote = item.writingRegions.filter({ !regions.contains($0) }), !remote.isEmpty
+    else { return DataAge() }
+    return DataAge(
+      lags: item.writers.filter { !$0.consumes.isEmpty }.map {
+        .init(subject: $0.label, regions: remote + regions, worker: $0.name)
       })
   }
 

@@ -148,6 +148,7 @@ extension OperationNode {
       hasOtherHome || PathGuarantee.isDerivedCopy(store, self)
     {
       return store.cacheAge(of: item, within: plan.requirements.staleness?.value.duration)
+        + DataAge(lags: [remoteFill(of: item, in: store)].compactMap(\.self))
     }
     if let separation = separation(of: item, in: store) { return DataAge(obstacle: separation) }
     if store.role == .cache { return DataAge() }
@@ -163,6 +164,21 @@ extension OperationNode {
     ]
     return (store.isProjection && hasOtherHome ? item.projectionAge : DataAge())
       + DataAge(waits: waits, lags: isLatest ? [] : [.init(replicasOf: store)])
+  }
+
+  /// The lag of a cache that must answer while it is cut off from the leader. Its source is then a
+  /// replica or its own last copy, and a TTL does not bound the age of either.
+  private func remoteFill(of item: DataNode, in cache: StoreNode) -> DataAge.Lag? {
+    guard plan.requirements.onPartition?.value == .continue, let source = item.home,
+      source !== cache,
+      source.value.per == nil, item.value.home == nil,
+      case let homes = source.nodes.leader.map({ [$0.region] }) ?? [],
+      clientRegions.contains(where: { !homes.contains($0) })
+    else { return nil }
+    if source.allRegions.count > 1, !cache.isInProcess { return .init(replicasOf: source) }
+    let regions = unique(source.allRegions + clientRegions)
+    return regions.count > 1
+      ? .init(subject: "the refresh of \(cache.label)", regions: regions) : nil
   }
 
   /// A `notMet` conclusion if the operation can use a store instance that the writes never reach.

@@ -191,7 +191,30 @@ package struct FailureRows {
       own -> (name: String, text: String)? in
       worstInterruption(in: own, by: key).map { (own[0].operation.name, $0) }
     }
-    return phrases.groups(by: \.text).map { "\(title(of: $0.map(\.name))): \($0[0].text)" }
+    return
+      (phrases
+      + ([.link, .faultyLink].contains(key.kind)
+        ? delays(behind: outcomes, besides: phrases.map(\.name)) : []))
+      .groups(by: \.text).map { "\(title(of: $0.map(\.name))): \($0[0].text)" }
+  }
+
+  /// The operations that continue, but without the changes that a stopped consumer would bring.
+  private func delays(behind outcomes: Outcomes, besides named: [String]) -> [(
+    name: String, text: String
+  )] {
+    let stopped = outcomes.filter { $0.outcome.state == .refuses && !$0.operation.consumes.isEmpty }
+      .map(\.operation)
+    guard !stopped.isEmpty else { return [] }
+    let events = Set(stopped.flatMap(\.publishes).map(\.event))
+    return operations.filter { !named.contains($0.name) }.compactMap { operation in
+      if operation.consumes.contains(where: { events.contains($0.event) }) {
+        return (operation.name, "no new messages")
+      }
+      let isStale = operation.readAge.lags.contains { lag in
+        stopped.contains { $0.name == lag.worker }
+      }
+      return isStale ? (operation.name, "stale reads") : nil
+    }
   }
 
   private func worstInterruption(in own: Outcomes, by key: FailureKey) -> String? {

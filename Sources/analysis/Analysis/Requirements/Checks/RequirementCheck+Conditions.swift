@@ -54,7 +54,8 @@ extension RequirementCheck {
     if let (ends, seconds) = graph.outage(among: lag.regions), seconds > slack {
       return .notMet(
         "\(lag.subject) lags by up to \(durationText(seconds)) while the link between \(codes(ends) ?? "") is down",
-        fix: fix)
+        fix: fix
+      ).with(caveat: .outage)
     }
     guard let pause = graph.description.topology?.value.pauses?.value.max?.value.inSeconds,
       pause > slack

@@ -375,7 +375,9 @@ extension RequirementCheck {
     if conclusion.holds, !age.lags.isEmpty {
       // Lag during a partition counts only if reads are still served, instead of rejected.
       let isServed =
-        age.isDeferred || readers.contains { OperationAccess.outcome(of: $0) != .refuses }
+        age.isDeferred || age.lags.contains { $0.worker != nil }
+        || node.plan.requirements.onPartition?.value == .continue
+        || readers.contains { OperationAccess.outcome(of: $0) != .refuses }
       let estimate = (numbers(of: node).numbers.staleness?.freshAfterMilliseconds ?? 0) / 1000
       let isHopeless =
         bound == 0
@@ -384,6 +386,12 @@ extension RequirementCheck {
         on: age.lags, within: isHopeless ? 0 : max(bound - age.waits.seconds, 0.001),
         outlasting: isServed,
         remedy: "read the \(age.isDeferred ? "source" : "leader"), or relax `staleness`")
+      let spans = age.lags.map(\.regions).filter { $0.count > 1 }
+      if conclusion.status == .metIf, node.plan.requirements.onPartition?.value == .continue,
+        spans.contains(where: { graph.outage(among: $0) == nil })
+      {
+        conclusion.reason += ", and no network partition lasts longer"
+      }
     }
     conclusion.causes += age.waits.map(\.owner) + stores.map(\.name) + readers.map(\.name)
     let jobs = unique(
