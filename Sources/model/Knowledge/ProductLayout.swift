@@ -70,7 +70,9 @@ package struct ProductLayout: Sendable {
       let remote = shape.id == "remote-replicas" && offering.copies != nil ? 1 : copies
       return spread(regions[0], copies)
         + regions.dropFirst().flatMap {
-          spread($0, remote, role: offering.has(.remoteLearners) ? "learner" : nil)
+          spread(
+            $0, remote,
+            role: offering.has(.remoteLearners) && !shape.has(.separate) ? "learner" : nil)
         }
     }
   }

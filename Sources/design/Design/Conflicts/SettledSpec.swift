@@ -84,11 +84,31 @@ package struct SettledSpec: Sendable {
     // An outline counts only in a new system.
     let stage = analysis.description.isNew ? [] : [SpecEdit(["system", "stage"], to: "greenfield")]
     guard !edits.isEmpty,
-      let next = analysis.evaluating(SpecEditor(analysis.facts.file).applying(edits + stage)),
+      let next = analysis.evaluating(
+        SpecEditor(analysis.facts.file).applying(edits + stage + clients(before: edits))),
       !next.findings.contains(where: { $0.fingerprint == first.fingerprint && $0.choice != nil })
     else { return }
     analysis = next
     resolutions.append(ResolvedConflict(findings: findings, edits: edits))
+  }
+
+  /// The edits that keep the assumed clients where they are, if `edits` adds a region.
+  private func clients(before edits: [SpecEdit]) -> [SpecEdit] {
+    let known = analysis.description.topology?.value.regions.names ?? []
+    guard
+      edits.contains(where: {
+        $0.keys.count > 2 && $0.keys[1] == "regions" && !known.contains($0.keys[2])
+      })
+    else { return [] }
+    return analysis.description.assumedRemoteClients.sorted().flatMap { name -> [SpecEdit] in
+      let regions = analysis.facts.graph.operation(name)?.clientRegions ?? []
+      return [
+        SpecEdit(["operations", name, "from"], to: .texts(regions)),
+        SpecEdit(
+          ["unconfirmed", "operations.\(name).from"],
+          to: .text("[\(regions.joined(separator: ", "))]")),
+      ]
+    }
   }
 
   /// The edits that make the operations respond before they call, if that is the recommended option

@@ -180,9 +180,13 @@ struct Events {
     let input = workload.input
     let users = events.flatMap { (senders[$0] ?? []) + (receivers[$0] ?? []) }
     let stores = users.flatMap(\.stores).filter { $0.role != .blob }
+    // A request that only publishes can continue in a partition if its own region has a broker.
+    let local = users.filter {
+      $0.isRequest && $0.writes.isEmpty && $0.plan.requirements.onPartition?.value == .continue
+    }
     let regions = unique(
       stores.flatMap { sketch.placement(of: $0.name)?.regions ?? $0.allRegions }
-        + (stores.isEmpty ? users.flatMap(input.entries) : [])
+        + (stores.isEmpty ? users : local).flatMap(input.entries)
     ).filter(input.regions.contains)
     return regions.isEmpty ? [input.regions[0]] : regions
   }

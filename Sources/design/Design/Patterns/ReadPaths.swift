@@ -44,10 +44,11 @@ enum ReadPaths {
     let placements = stores.map(\.placement)
     if placements.contains(where: \.merges) {
       guard operation.writes.isEmpty else { return nil }
+      let isSticky = operation.hasSession || operation.reads.contains { $0.isOf(.session) }
       sketch.operations[name].fill([
-        "reads_from": "nearest", "session_by": operation.hasSession ? "sticky" : nil,
+        "reads_from": "nearest", "session_by": isSticky ? "sticky" : nil,
       ])
-      return ["sticky": operation.hasSession ? "" : nil]
+      return ["sticky": isSticky ? "" : nil]
     }
     if placements.contains(where: {
       $0.archetype.role == nil && $0.term("writes") != "everywhere"
@@ -190,12 +191,8 @@ enum ReadPaths {
     // Few keys are read twice within a TTL of seconds, so a tight bound needs invalidation.
     let bound = items.flatMap(\.readers).compactMap(\.stalenessBound).filter { $0 >= 2 }.min()
     let isTight = bound ?? .infinity < tightBound
-    var ttl = readThrough(cache, items, in: operation, invalidation: "ttl", &sketch, workload)
-    if isTight, let bound {
-      ttl = bound
-      sketch.stores[cache]["cache", "invalidation"] = "stream"
-      sketch.stores[cache]["cache", "ttl"] = .time(ttl)
-    }
+    let ttl = readThrough(cache, items, in: operation, invalidation: "ttl", &sketch, workload)
+    if isTight { sketch.stores[cache]["cache", "invalidation"] = "stream" }
     let near = stores.flatMap { $0.placement.regions.dropFirst() }.filter(clients.contains)
     let sparse = items.filter { Double($0.value.items?.value ?? 0) > 10 * rate * ttl }
     return [

@@ -159,7 +159,11 @@ struct BlueprintSections {
     guard !source.description.unconfirmed.isEmpty, let tree = SpecTree(source.facts.file) else {
       return nil
     }
-    let values = source.description.unconfirmedValues(in: tree).map { path, value in
+    // The context says where the clients are assumed to be.
+    let unconfirmed = source.description.unconfirmedValues(in: tree).filter { path, _ in
+      path[0] != "operations" || path.last != "from"
+    }
+    let values = unconfirmed.map { path, value in
       MarkdownText.code(
         path[0] == "services"
           ? "services.\(path[1])"
