@@ -184,14 +184,6 @@ extension OperationNode {
     unique(plan.calls.filter(\.mayHaveSideEffect).map(\.service))
   }
 
-  /// The timeout of each call, in seconds. Together, the calls leave a fifth of the operation's own
-  /// timeout for its other work.
-  var callTimeout: Double {
-    if let stated = value.callTimeout?.value.duration, stated < .endless { return stated.inSeconds }
-    let share = value.timeout.map { 0.8 * $0.value.inSeconds / Double(max(calls.count, 1)) }
-    return min(calls.map(\.timeout).max() ?? 0, share ?? .infinity)
-  }
-
   /// The latency target with the highest percentile, in seconds.
   var latencyTarget: Double? {
     plan.requirements.latency?.value.entries.last?.duration.value.inSeconds
