@@ -229,14 +229,18 @@ options:
     rewrite: lease-in-row
     parameters: &fenced-lease
       - *lease
+      - if: [holder, hold, rate, runs, key]
+        say: "One lock would allow one run of $holder in $hold, but $rate × $hold = $runs run at once. So take a lease for each $key."
       - {if: outlasted, say: That outlasts a pause of $outlasted.}
       - {if: lease, say: "Its expiry is the failure detector, so a successor takes over within $lease of a crash."}
     alternative: ["A coordination store grants leases too, but is one more cluster to run. Without fencing, a paused holder can still write."]
     build:
+      - {if: single, say: Keep $subject in one row.}
+      - {if: key, say: Keep $subject in one row for each $key.}
       - checklist: clocks-drift
         say: >-
-          Keep $subject in one row, with its holder, its expiry by the database's clock, and a fencing token that each
-          takeover increments. Acquire and renew it with a conditional update.
+          The row has the holder, the expiry by the database's clock, and a fencing token that each takeover increments.
+          Acquire and renew it with a conditional update.
       - >-
         In the transaction of each write, check the token and lock its row (`FOR SHARE`), or a takeover can commit between
         the check and the write. A holder that fails to renew exits.

@@ -213,7 +213,6 @@ options:
       - &promotion
         if: [new, timeout]
         say: The failover starts after $timeout without a heartbeat, so that $pause does not cause one.
-      - &sharded {if: load, say: "One leader cannot take $load, so partition the data by key, and replicate each partition in this way."}
     build:
       - &lease
         if: new
@@ -231,6 +230,10 @@ options:
           {names(lossless_writers)} must not lose data, but a new leader lacks any writes that the old leader had not
           yet replicated.
         sources: [{cite: kafka-prod}]
+      - if: >-
+          is_open && store.data.exists(d, size(d.invariants) > 0 && d.needs_one_decision) &&
+          !store.writers.exists(o, known(o.requirements.data_loss) && o.requirements.data_loss > duration('0s'))
+        why: A promotion can lose a write that an invariant depends on.
       - if: store.writers.exists(o, o.needs.durability) && !uptime_comes_first && !chooses_copies
         why: >-
           {names(lossless_writers)} must not lose data, but promoting a standby loses any writes that it has not yet
@@ -427,7 +430,6 @@ options:
         independent: {}
     parameters:
       - *promotion
-      - *sharded
       - {if: substituted, say: "The chosen product replicates with its own protocol, which is at least as safe."}
     build:
       - *lease
@@ -773,7 +775,6 @@ options:
     implemented_by: [distributed-sql, documents, key-value, coordination, engine]
     parameters:
       - {if: [new, timeout], say: "The election timeout is $timeout, so that ordinary network delays cause no election."}
-      - *sharded
     alternative:
       - >-
         A primary with a synchronous standby is simpler to run, but its failover typically takes about half a minute, and

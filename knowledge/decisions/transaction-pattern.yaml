@@ -721,13 +721,14 @@ options:
     implemented_by: [two-phase-commit, prepared-steps]
     phrase: two-phase commit with a durable coordinator
     alternative:
+      - {if: sharded, say: "One `key` for all of its items would need only a local transaction. A saga holds no locks, but others can see its partial state."}
       - >-
         One shared database would need only a local transaction, and is simpler if the owners agree to it. A saga holds no
         locks, but others can see its partial state.
     evidence: saga-crash
     summary: All participants prepare, the commit decision is stored durably, and all participants apply it.
     excluded:
-      - if: size(operation.participants) < 2
+      - if: size(operation.participants) < 2 && size(sharded) == 0
         why: A single store does not need two-phase commit.
         sources: [{cite: mlo86}]
       - if: size(operation.external_calls) > 0
@@ -746,6 +747,10 @@ options:
         why: One step takes longer than a second, and locks would be held throughout.
         sources: [{cite: helland07}]
     supported:
+      - if: size(operation.participants) == 1 && size(sharded) == 1 && known(coordinator) && coordinator == '2pc'
+        strength: strong
+        why: The items that {operation.name} changes are on different shards of {names(sharded)}.
+        sources: [{cite: mlo86}]
       - if: size(operation.participants) > 1 && size(operation.participants) < 6 && size(operation.external_calls) == 0
         strength: moderate
         why: There are only a few participants ({names(operation.participants)}), and you control all of them.

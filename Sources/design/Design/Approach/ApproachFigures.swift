@@ -81,7 +81,7 @@ struct ApproachFigures {
     let awaited = Access(store).write.quorum.answers - 1
     return [
       "farthest": regions.count > 1 ? trips.max().map { latencyText($0 / 1000) } : nil,
-      "load": excess(of: store), "new": proposal?.isVendorFree == true ? "" : nil,
+      "new": proposal?.isVendorFree == true ? "" : nil,
       "timeout": store.value.failover?.value.timeout.map { timeText($0.value.inSeconds) },
       "pause": outlasted(by: store.failoverTimeout?.inSeconds).map { "a pause of \($0)" }
         ?? Self.usualPause,
@@ -90,21 +90,6 @@ struct ApproachFigures {
         ? (awaited < 2 ? "all" : "at least \(standbys - awaited + 1)") : nil,
       "pair": standbys == 1 && awaited == 1 ? "" : nil,
     ]
-  }
-
-  /// The load of a vendor-free store, if it exceeds the planning capacity of one SQL primary.
-  private func excess(of store: StoreNode) -> String? {
-    guard proposal?.isVendorFree == true,
-      let limits = analysis.knowledge.archetypes.archetype(.sql)?.envelope
-    else { return nil }
-    let load = StoreProfile(store, in: analysis.facts, knowledge: analysis.knowledge)
-      .load
-    let deployments = store.value.per == nil ? 1 : Double(store.nodes.regions.count)
-    return [LoadMeasure.writes, .freshReads, .size].lazy.compactMap { measure in
-      load[measure].flatMap {
-        $0 / deployments > limits[measure] ?? .infinity ? measure.text(rounded($0)) : nil
-      }
-    }.first
   }
 
   // MARK: Operations, locks and detectors
@@ -117,6 +102,8 @@ struct ApproachFigures {
     return [
       "writers": writers.flatMap { $0 > 1 ? "\($0)" : nil },
       "causal": model?.hasPrefix("causal") == true ? "" : nil,
+      "sharded": operation.writtenStores.count == 1 && operation.writtenStores[0].partitions != nil
+        ? "" : nil,
       "external": codes(operation.effects.filter(\.isExternal).map(\.name)),
     ]
   }
@@ -128,7 +115,7 @@ struct ApproachFigures {
       "lease": term.map(timeText),
       "renewal": lease?.renewEvery.map { timeText($0.value.inSeconds) },
       "store": lock.store.map { code($0.name) }, "outlasted": outlasted(by: term),
-    ]
+    ].merging(Leases.load(on: lock, in: analysis.facts)) { $1 }
   }
 
   private func timers(of detector: DetectionNode) -> Figures {

@@ -77,25 +77,6 @@ enum HotWrites {
     ]
   }
 
-  /// Spreads the hottest counter over several rows.
-  static let slots: Rewrite = { name, sketch, workload in
-    guard let operation = workload.graph.operation(name),
-      let item = operation.writes.max(by: { $0.hottestShare?.low ?? 0 < $1.hottestShare?.low ?? 0 }
-      ),
-      let share = item.hottestShare?.low,
-      sketch.data[item.name]["hottest_key"] == workload.input.tree["data"][item.name]["hottest_key"]
-    else { return nil }
-    let rate = share * workload.load(of: item).rowsWritten * workload.growth
-    let slots = min(whole(rate / rowLimit), 10_000)
-    guard slots > 1 else { return nil }
-    sketch.data[item.name]["hottest_key"] =
-      "\(countText(max(rounded(100 * share / Double(slots), .up), 0.0001)))%"
-    return [
-      "item": code(item.name), "slots": "\(slots)", "hot": rateText(rate),
-      "limit": rateText(rowLimit),
-    ]
-  }
-
   /// Makes a single writer per key commit the waiting requests in one transaction.
   static let groupCommit: Rewrite = { name, sketch, workload in
     guard let operation = workload.graph.operation(name), operation.value.batch == nil else {

@@ -1,5 +1,6 @@
 import YAMLDocument
 import Analysis
+import Analysis
 import SystemGraph
 import SystemModel
 import TextFormatting
@@ -72,6 +73,24 @@ enum Leases {
       "on_loss": "exit",
     ]
     sketch.tree.rest.fill(["coordination": [lock.name: keys]])
-    return [:]
+    return load(on: lock, in: workload.facts)
+  }
+
+  /// The runs that hold the lock at once by Little's law, and the key of their data, if one lock is too few.
+  static func load(on lock: CoordinationNode, in facts: FactBase) -> Figures {
+    for holder in facts.graph.operations
+    where holder.plan.lock.value === lock && lock.value.purpose?.value != .leaderElection {
+      guard
+        let hold = holder.value.duration?.value.percentiles.entries.first?.duration.value.inSeconds,
+        case let runs = facts.budgets.rate(of: holder) * hold, runs > 1,
+        let key = holder.writes.lazy.compactMap(\.value.key).first
+      else { continue }
+      return [
+        "holder": holder.label, "hold": timeText(hold),
+        "rate": rateText(facts.budgets.rate(of: holder)),
+        "runs": countText(Double(whole(runs))), "key": code(key.value),
+      ]
+    }
+    return ["single": ""]
   }
 }

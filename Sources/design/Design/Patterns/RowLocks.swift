@@ -42,11 +42,9 @@ enum RowLocks {
 
   /// Locks a row whose state the operation tests and another operation can change.
   static let testedRow: Rewrite = { name, sketch, workload in
-    guard let operation = workload.graph.operation(name), operation.value.steps.isEmpty,
-      operation.calls.isEmpty,
-      operation.writtenStores.count == 1, operation.writtenStores[0].family == .relational,
-      sketch.operations[name]["guard"] == nil
-    else { return nil }
+    guard let operation = workload.graph.operation(name), operation.canLock(in: sketch) else {
+      return nil
+    }
     for read in operation.plan.reads
     where !read.states.isEmpty && !operation.writes.contains(identical: read.item) {
       let changers = read.item.writers.filter { writer in
@@ -74,6 +72,27 @@ enum RowLocks {
               (read.item.value.hottestKey == nil ? workload.rate(of: operation) : rate)
                 / HotWrites.rowLimit))),
       ]
+    }
+    return nil
+  }
+
+  /// Locks a row before reading the rows that others add only while it is in the state that it now leaves.
+  static let closingRow: Rewrite = { name, sketch, workload in
+    guard let operation = workload.graph.operation(name), operation.canLock(in: sketch) else {
+      return nil
+    }
+    for write in operation.plan.writes where write.newState != nil {
+      for read in operation.reads where read !== write.item && read.home === write.item.home {
+        let adders = read.writers.filter { writer in
+          writer !== operation
+            && (writer.plan.reads + writer.plan.writes).contains {
+              $0.item === write.item && $0.states.contains(where: write.states.contains)
+            }
+        }
+        guard !adders.isEmpty else { continue }
+        sketch.operations[name]["guard"] = "row-lock"
+        return ["item": write.item.label, "read": read.label, "adders": adders.labels]
+      }
     }
     return nil
   }
@@ -119,5 +138,14 @@ enum RowLocks {
       sketch.operations[name].fill(["writes": [counter: ["update": "increment"]]])
     }
     return ["numbered": ""]
+  }
+}
+
+extension OperationNode {
+  /// Whether the operation is one transaction of a relational database, and has no guard yet.
+  func canLock(in sketch: Sketch) -> Bool {
+    value.steps.isEmpty && calls.isEmpty && writtenStores.count == 1
+      && writtenStores[0].family == .relational
+      && sketch.operations[name]["guard"] == nil
   }
 }

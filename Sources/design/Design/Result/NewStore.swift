@@ -84,7 +84,8 @@ extension TargetDesign.NewStore {
     title = (placement.isSharded ? "sharded " : "") + product + spread
     let isDatabase = placement.offering.isVendorFree && placement.archetype.phrase == nil
     let described = isDatabase ? StoreDescription(store, in: analysis).primaryAndStandbys : nil
-    summary = kind == .cdn ? product : "\(described ?? product) \(Self.location(of: profile, placement))"
+    summary =
+      kind == .cdn ? product : "\(described ?? product) \(Self.location(of: profile, placement))"
 
     mustProvide = placement.mustProvide
     lazyExamples = Once { [name, load = profile.load] in
@@ -99,8 +100,10 @@ extension TargetDesign.NewStore {
     let guessed = store.data.filter { input.guessesSize(of: $0.name, in: candidate.sketch) }
     let load = [LoadMeasure.writes, .reads, .searches, .size].compactMap { measure -> String? in
       guard let amount = planned[measure], amount >= 0.05 else { return nil }
+      let isBatched =
+        measure == .writes && amount > 2 * (profile.load[.writes] ?? 0) && amount >= 1000
       return (measure == .size && !guessed.isEmpty ? "an assumed " : "")
-        + measure.text(rounded(amount))
+        + measure.text(rounded(amount)) + (isBatched ? " in batches" : "")
     }
     reason =
       load.isEmpty

@@ -51,7 +51,12 @@ package struct TableLayout {
     let scanned =
       item.home?.product?.family == .analytics
       ? reads.first { !$0.queryFields.isEmpty }?.queryFields : nil
-    let partition = scanned ?? item.value.key.map { [$0.value] } ?? []
+    // The parts of a split amount are placed in any shard, and a row's own ID is already in its key.
+    hasSlots = choices.contains { HotKeys.splitOptions.contains($0.id) && $0.subject == item.name }
+    let isUnkeyed =
+      item.home?.kind != nil && item.home?.partitions != nil
+      && (hasSlots || item.value.key?.value == "\(item.name)-id" && !item.isUnique)
+    let partition = scanned ?? (isUnkeyed ? nil : item.value.key.map { [$0.value] }) ?? []
     // If an item's values must be unique, use its partition key as the whole primary key, unless
     // a query lists several rows.
     let isListed = reads.contains { $0.query.value != .key && !$0.queryFields.isEmpty }
@@ -63,13 +68,6 @@ package struct TableLayout {
       ?? (isOwnKey ? partition : nil)
     hasAmount = item.holdsAmount
     hasUniqueField = item.isUnique && stated == nil
-    hasSlots = choices.contains { choice in
-      choice.id == "slotted-counter"
-        && item.writers.contains { writer in
-          writer.name == choice.subject
-            && writer.writes.first { $0.value.hottestKey != nil } === item
-        }
-    }
     let isLarge = choices.contains { $0.id == "time-partitions" && $0.subject == item.name }
     if !isLarge {
       partitionObstacle = nil

@@ -11,7 +11,7 @@ package struct Score: Sendable {
     package let kind: FindingCategory.Flaw
     /// Identifies the same problem across designs.
     package let key: String
-    let subject: String
+    package let subject: String
     /// The flaw, as a sentence.
     package let text: String
     /// The flaw's weight: log2 of load over capacity, rounded up, for an overload, and otherwise 1.
@@ -37,8 +37,8 @@ package struct Score: Sendable {
   private let priorities: PriorityOrder
 
   /// Scores an analyzed design. `broken` has a sentence for each constraint that it is known to
-  /// break. If `countsCapacity` is set, a load above a product's planning capacity is a flaw.
-  package init(_ analysis: Analysis, breaking broken: [String] = [], countsCapacity: Bool = true) {
+  /// break.
+  package init(_ analysis: Analysis, breaking broken: [String] = []) {
     let outlines = Outline.all(in: analysis)
     let open = analysis.findings.filter {
       !$0.isAccepted && $0.rule.severity >= .medium && $0.rule.reports.isEmpty
@@ -47,7 +47,7 @@ package struct Score: Sendable {
     let profiles = analysis.facts.graph.stores.map {
       StoreProfile($0, in: analysis.facts, knowledge: analysis.knowledge, tables: outlines.tables)
     }
-    if countsCapacity { flaws += profiles.compactMap(Self.overload) }
+    flaws += profiles.compactMap(Self.overload)
     let fit = StoreFit(analysis.facts, analysis.knowledge)
     misplacements = profiles.flatMap(fit.misplacements)
     unspecified = outlines.outlinedOperations.filter { !fit.splits($0) }

@@ -72,7 +72,7 @@ struct StoreProfile {
 
   init(
     _ store: StoreNode, in facts: FactBase, knowledge: KnowledgeBase,
-    tables: [Outline.Table] = []
+    tables: [Outline.Table] = [], isFirstYear: Bool = true
   ) {
     let spec = facts.graph.description
     let id = store.product?.id ?? ""
@@ -113,7 +113,7 @@ struct StoreProfile {
     }
     load = load.mapValues { $0 * spec.growth }
     coldBytes *= spec.growth
-    for item in store.data where item.home === store && !store.isCache {
+    for item in store.data where isFirstYear && item.home === store && !store.isCache {
       guard let first = facts.firstYearBytes(of: item) else { continue }
       laterBytes += ((facts.budgets.items[item.name]?.bytes ?? first) - first) * spec.growth
     }
@@ -283,9 +283,7 @@ struct StoreProfile {
   var isManaged: Bool {
     store.isManaged
   }
-  var hasSinglePrimary: Bool {
-    archetype.map { $0.shard[.writes] == nil && $0.envelope[.writes] != nil } ?? false
-  }
+  var hasSinglePrimary: Bool { archetype?.hasSinglePrimary ?? false }
   var isShardedByApplication: Bool { hasSinglePrimary && store.role != .broker && shards > 1 }
   /// The number of regions that hold each row.
   var copiesOfRow: Int {
@@ -345,6 +343,14 @@ struct StoreProfile {
 
   /// The number of shards, or of nodes in each zone, that the load needs at planning capacity.
   var demand: Double { demands.values.max() ?? 0 }
+
+  /// The load that decides `demand`, and the amount of it that each shard is planned for.
+  var fullest: (measure: LoadMeasure, load: Double, each: Double)? {
+    let demands = demands
+    return LoadMeasure.allCases.first { demands[$0] == demand && demand > 0 }.flatMap { measure in
+      load[measure].map { (measure, $0, $0 / demand) }
+    }
+  }
 
   /// The off-peak shard count; `nil` if the store cannot scale down. Only a managed service that
   /// rebalances its own data can add shards on a schedule.

@@ -8,10 +8,10 @@ struct Candidate: Sendable {
   let analysis: Analysis
   let score: Score
 
-  init(_ sketch: Sketch, _ analysis: Analysis, isVendorFree: Bool) {
+  init(_ sketch: Sketch, _ analysis: Analysis) {
     self.sketch = sketch
     self.analysis = analysis
-    score = Score(analysis, breaking: sketch.broken, countsCapacity: !isVendorFree)
+    score = Score(analysis, breaking: sketch.broken)
   }
 }
 
@@ -175,7 +175,7 @@ struct Search {
     candidates += Chunks.map(Array(sketches), smallest: 2) { sketches in
       sketches.compactMap { sketch in
         input.quickAnalysis(of: sketch.tree).map {
-          Candidate(sketch, $0, isVendorFree: input.isVendorFree)
+          Candidate(sketch, $0)
         }
       }
     }.joined()

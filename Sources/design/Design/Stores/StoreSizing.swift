@@ -7,7 +7,7 @@ import YAMLDocument
 
 /// Completes the stores once their load is known.
 enum StoreSizing {
-  private static let mostShards = 10_000
+  static let mostShards = 10_000
   /// The partitions that one node of a broker carries.
   private static let partitionsPerNode = 32
 
@@ -17,9 +17,12 @@ enum StoreSizing {
       return nil
     }
     let offering = placement.offering
+    guard !offering.isVendorFree else {
+      return Sharding(store, sketch, workload)?.apply(to: &sketch)
+    }
     let isElastic = offering.has(.serverless) && offering.shard.isEmpty && !placement.isSharded
     // Never shard a state machine engine, because its commands would lose their total order.
-    guard !isElastic, !offering.isVendorFree,
+    guard !isElastic,
       ![.engine, .device].contains(placement.archetype.kind),
       placement.isSharded || !placement.hasSinglePrimary
     else { return nil }
@@ -43,7 +46,8 @@ enum StoreSizing {
     if !offering.has(.ring) { sketch.stores[name].fill(["shards": .number(count)]) }
     // List the items that lack a shard key. A blob needs none, because its name is its key.
     let unkeyed = store.data.filter { $0.value.key == nil && !$0.isBlob && !store.isCache }
-    return ["unkeyed": codes(unkeyed.map(\.name))]
+    let arithmetic = offering.has(.ring) ? [:] : Sharding.figures(count, profile.fullest, of: store)
+    return arithmetic.merging(["unkeyed": codes(unkeyed.map(\.name))]) { $1 }
   }
 
   /// Adds backups, in another region if there is one.

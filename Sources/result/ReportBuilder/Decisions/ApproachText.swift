@@ -85,7 +85,10 @@ struct ApproachText: Sendable {
     let graph = analysis.facts.graph
     func lacks(_ aspect: DesignTopic) -> Bool { approach.decisions(on: aspect).isEmpty }
     let isDistributed =
-      graph.operations.contains { !$0.effects.isEmpty || $0.writtenStores.count > 1 }
+      graph.operations.contains {
+        !$0.effects.isEmpty || $0.writtenStores.count > 1
+          || $0.value.coordinatedBy?.value == .twoPhaseCommit
+      }
     let isReplicatedApart = approach.decisions.contains(where: \.option.isMerging)
     return [
       isReplicatedApart && approach.decisions(on: .replication).count == 1 ? "consensus" : nil,

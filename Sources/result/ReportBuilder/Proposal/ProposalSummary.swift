@@ -156,7 +156,11 @@ extension TargetDesign {
         && source.description.operations[shortfall.subject] != nil
         && !openFindings.contains { $0.subject.name == shortfall.subject }
     }
-    return score.flaws.filter { !$0.isFinding && $0.text != noProductReason }.map(\.text)
+    let overloaded = shownFindings.filter { $0.rule.causes.contains("over-capacity") }.map(
+      \.subject.name)
+    return score.flaws.filter {
+      !$0.isFinding && $0.text != noProductReason && !overloaded.contains($0.subject)
+    }.map(\.text)
       + (score.shortfalls.filter { $0.requirement == "team" }.map(\.reason)
       + inferred.map { "\(code($0.subject)) needs a stronger consistency model: \($0.reason)" })
       .map(MarkdownText.sentence)

@@ -77,8 +77,11 @@ struct ProtocolText {
     let tests = all.filter { !$0.states.isEmpty }.map {
       "stop unless the row of \(code($0.item.name)) is \(either($0.states))"
     }
+    let locksPolled = isLocked && step.writes.contains { $0.item === operation.polledItem }
     let reading =
-      (reads.isEmpty ? [] : ["\(isLocked ? "lock and read" : "read") \(list(reads))"]) + tests
+      (locksPolled ? ["lock that row"] : [])
+      + (reads.isEmpty
+        ? [] : ["\(isLocked && !locksPolled ? "lock and read" : "read") \(list(reads))"]) + tests
     let calls = step.calls.map { call($0, in: step) }
     var writes = step.writes.map(write)
     let sent = step.publishes + events
@@ -93,12 +96,14 @@ struct ProtocolText {
     }
     guard !writes.isEmpty else { return reading + calls }
     let isBatched =
-      operation.value.progress?.value == .durable && plan.steps.count == 1 && plan.calls.isEmpty
+      operation.value.progress?.value == .durable
+      && operation.value.coordinatedBy?.value != .twoPhaseCommit && plan.steps.count == 1
+      && plan.calls.isEmpty
     let isAtomic =
       step.writes.count + (isOutbox ? 1 : 0) > 1 && step.writtenStores.count == 1
       && step.writtenStores[0].provided.has(.transactions)
     var commit =
-      (isBatched ? "in batches, " : isAtomic ? "in one transaction, " : "")
+      (isBatched ? "for each batch, " : "") + (isAtomic ? "in one transaction, " : "")
       + Phrasing.joined((calls.isEmpty ? reading : []) + writes)
     if step.writes.contains(where: { isClaim($0) }) {
       commit +=

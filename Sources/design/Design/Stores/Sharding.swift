@@ -1,0 +1,117 @@
+import Analysis
+import Knowledge
+import SystemGraph
+import SystemModel
+import TextFormatting
+import YAMLDocument
+
+/// Splits a store without a product into shards, and says what that does to its transactions and reads.
+struct Sharding {
+  private let store: StoreNode
+  private let items: [DataNode]
+  /// The shard key of each item, and the items that take theirs from another item.
+  private var keys: [String: String] = [:]
+  private var companions: [DataNode] = []
+  private var count = 1
+  private var fullest: (measure: LoadMeasure, load: Double, each: Double)?
+
+  /// The measures that more shards relieve. Searches and scans call for another path instead.
+  private static let measures: [LoadMeasure] = [
+    .writes, .rowsWritten, .writeBytes, .reads, .freshReads, .size,
+  ]
+
+  /// Returns `nil` if one shard is enough after a year of growth, or if the data has no independent keys.
+  init?(_ store: StoreNode, _ sketch: Sketch, _ workload: Workload) {
+    self.store = store
+    items = store.data.filter { $0.home === store && !store.isCache && !$0.isBlob }
+    let capacity = StoreCapacity(
+      store, in: workload.graph, workload.facts.budgets, workload.input.knowledge)
+    let isOver = capacity.usages.contains {
+      Self.measures.contains($0.measure) && isOverCapacity($0.factor * workload.growth)
+    }
+    let isOneSequence =
+      store.writers.contains { $0.plan.requirements.ordering?.value == .total }
+      || items.contains { $0.invariants.contains(.sequentialID) && $0.value.key == nil }
+    guard isOver, !isOneSequence, store.kind != nil,
+      sketch.placement(of: store.name)?.archetype.kind != .device
+    else { return nil }
+    let split = Set(sketch.choices.filter { HotKeys.splitOptions.contains($0.id) }.map(\.subject))
+    assignKeys(split: split)
+    guard
+      let usage = capacity.usagesOfShard(keyedBy: { [keys] in keys[$0.name] })
+        .first(where: { Self.measures.contains($0.measure) })
+    else { return nil }
+    count = min(max(2, whole(usage.factor * workload.growth)), StoreSizing.mostShards)
+    fullest = (usage.measure, usage.demand * workload.growth, usage.limit)
+  }
+
+  /// A new row, or one part of a split amount, can go wherever its transaction already writes. Any other
+  /// item has its stated key, or else its own ID.
+  private mutating func assignKeys(split: Set<String>) {
+    let movable = items.filter {
+      split.contains($0.name) || $0.value.key == nil && $0.invariants.isEmpty && $0.onlyAccumulates
+    }
+    let fixed = items.filter { !movable.contains(identical: $0) }
+    for item in items { keys[item.name] = item.value.key?.value ?? "\(item.name)-id" }
+    for item in movable {
+      let partner = item.writers.lazy.flatMap(\.writes).first(where: fixed.contains(identical:))
+      guard let partner, keys[partner.name] != keys[item.name] else { continue }
+      keys[item.name] = keys[partner.name]
+      companions.append(item)
+    }
+  }
+
+  func apply(to sketch: inout Sketch) -> Figures {
+    sketch.stores[store.name].fill(["shards": .number(count)])
+    for item in items { sketch.data[item.name]["key"] = keys[item.name].map(YAMLValue.text) }
+    let crossing = store.family == .relational ? unique(store.writers).filter(crossesShards) : []
+    for writer in crossing where writer.value.steps.isEmpty && writer.effects.isEmpty {
+      sketch.operations[writer.name].fill([
+        "coordinated_by": "two-phase-commit", "progress": "durable",
+      ])
+    }
+    let unkeyed = items.filter { $0.value.key == nil && !companions.contains(identical: $0) }
+    let keyed = items.filter { !companions.contains(identical: $0) }.groups { keys[$0.name] }
+    let own: Figures = [
+      "keys": keyed.isEmpty
+        ? nil : English.list(keyed.map { "\($0.labels) by \(code(keys[$0[0].name] ?? ""))" }),
+      "companions": codes(companions.map(\.name)), "crossing": codes(crossing.map(\.name)),
+      "scattered": codes(unique(store.readers).filter(readsEveryShard).map(\.name)),
+      "identified": codes(unkeyed.map(\.name)),
+      "unique": codes(items.filter { $0.invariants.contains(.unique) }.map(\.name)),
+    ]
+    return own.merging(Self.figures(count, fullest, of: store)) { $1 }
+  }
+
+  private func crossesShards(_ writer: OperationNode) -> Bool {
+    let written = writer.writes.filter(items.contains(identical:))
+    return Set(written.map { keys[$0.name] }).count > 1
+      || written.contains { !$0.invariants.isDisjoint(with: [.sumPreserved, .balanced]) }
+  }
+
+  private func readsEveryShard(_ reader: OperationNode) -> Bool {
+    reader.plan.reads.contains { read in
+      guard let key = keys[read.item.name], read.cache.value == nil else { return false }
+      let isByKey =
+        read.queryFields.isEmpty
+        ? [nil, .key].contains(read.query.value) : read.queryFields.contains(key)
+      return !isByKey
+        || companions.contains(identical: read.item)
+          && !reader.writes.contains(identical: read.item)
+    }
+  }
+
+  /// The number of shards, and the arithmetic behind it.
+  static func figures(
+    _ count: Int, _ fullest: (measure: LoadMeasure, load: Double, each: Double)?,
+    of store: StoreNode
+  ) -> Figures {
+    let shards = "\(countText(Double(count))) \(store.role == .broker ? "partitions" : "shards")"
+    guard let (measure, load, each) = fullest, load > each else { return ["shards": shards] }
+    return [
+      "shards": shards, "load": measure.text(load), "each": measure.amount(rounded(each)),
+      "primary": store.isSourceOfTruth ? "" : nil,
+      "least": count > max(2, whole(load / each)) ? "" : nil,
+    ]
+  }
+}
