@@ -211,6 +211,17 @@ operation:
   needs_latest:
     means: It must read the current state, not just any earlier state.
     is: operation.needs.consistency.exists(m, implies(m, 'regular'))
+  is_large_batch:
+    means: It is a scheduled job that changes something for at least 10,000 rows in each run, and need not be atomic.
+    is:
+      - known(operation.every) && !known(operation.polls) && known(operation.burst) && operation.burst >= 10000
+      - operation.is_write || size(operation.effect_calls) > 0
+      - "!(known(operation.requirements.atomicity) && operation.requirements.atomicity == 'all-or-nothing')"
+  needs_instant_answer:
+    means: It has a latency target of at most 5 ms.
+    is: >-
+      known(operation.requirements.latency) &&
+      operation.requirements.latency.exists(p, operation.requirements.latency[p] <= duration('5ms'))
   must_survive_node:
     means: It must survive a node failure.
     is:
@@ -587,6 +598,24 @@ data:
   is_disposable:
     means: All of it may be lost.
     is: known(data.data_loss) && data.data_loss > duration('876000h')
+  could_be_object:
+    means: Nothing but its size keeps it out of an object store, because it has no rules and is only read and replaced by key.
+    is:
+      - "!known(data.type) && (!known(data.class) || data.class in ['content', 'other'])"
+      - size(data.invariants) + size(data.derived_from) == 0 && !known(data.states) && !known(data.conflict)
+      - data.writers.all(o, !(data in o.read_then_write))
+      - data.readers.all(o, o.queries.all(q, q.data.name != data.name || q.kind == 'key'))
+  is_busy_state:
+    means: It is updated in place at least 10,000 times a second, may lose recent writes, and has no rule that needs them.
+    is:
+      - data.peak_writes >= 10000.0 && !data.only_appended && size(data.invariants) == 0 && !known(data.states)
+      - "!(known(data.class) && data.class in ['money', 'inventory', 'order', 'booking', 'audit-log', 'identity'])"
+      - >-
+        known(data.data_loss) ? data.data_loss > duration('0s') :
+        data.writers.all(o, known(o.requirements.data_loss) && o.requirements.data_loss > duration('0s'))
+      - >-
+        !(data.readers + data.writers).exists(o, known(o.requirements.consistency) &&
+        implies(o.requirements.consistency, 'regular'))
   is_derived:
     means: It is stored only in caches, search indexes and derived stores.
     is: size(data.stores) > 0 && data.stores.all(s, s.role in ['cache', 'search-index', 'derived'])

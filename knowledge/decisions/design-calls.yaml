@@ -49,7 +49,7 @@
   options:
     call-timeout:
       title: Timeouts
-      summary: Each call times out at half again the callee's slowest declared response.
+      summary: Each call outlasts its callee's slowest response and the callee's own timeouts, within the latency target.
       rewrite: call-timeout
       build:
         - checklist: node-slow
@@ -92,9 +92,15 @@
     period-key:
       title: Idempotent job
       summary: Each run's effects are keyed by its period.
-      supported: [{if: known(operation.every), strength: strong, why: A scheduler can start a run twice.}]
+      supported: [{if: known(operation.every) && !operation.is_large_batch, strength: strong, why: A scheduler can start a run twice.}]
       edits: {idempotency_key: period}
       build: [{checklist: message-duplicated, say: "Store the scheduled time of the run with its writes, under a unique key, so that a second run changes nothing."}]
+    chunk-key:
+      title: Idempotent chunks
+      summary: Each chunk's effects are keyed by its run and its position.
+      supported: [{if: operation.is_large_batch, strength: strong, why: A scheduler can start a run twice.}]
+      edits: {idempotency_key: run-and-chunk}
+      build: [{checklist: message-duplicated, say: "Keep one checkpoint for each scheduled run, and advance it conditionally, so that a second instance repeats no chunk."}]
     request-key:
       title: Idempotency key
       summary: The client's request ID is stored with the write.

@@ -48,6 +48,24 @@
       rewrite: correct-size
       problem: ["$subject reaches $sum, but its `size` is $declared. The design uses the computed size."]
 
+- topic: large-items
+  for: data
+  stage: workload
+  let:
+    each: >-
+      known(data.item_size) ? double(data.item_size) : known(data.items) && data.items > 0 ? data.total_size / double(data.items) : 0.0
+  when:
+    - each >= 100000.0 && data.could_be_object
+    # Without a total, about a year of writes at the average rate counts.
+    - "(data.total_size > 0.0 ? data.total_size : data.peak_writes * each * 10000000.0) >= 5000000000.0"
+  asks: Are the rows of {data.name} objects?
+  options:
+    objects-by-size:
+      title: Objects
+      summary: Large values without an invariant belong in an object store.
+      edits: {type: blob}
+      confirm: ["Each value of $subject is read and replaced as a whole, so that an object store can hold it."]
+
 - topic: state-changes
   for: data
   stage: lifecycles
@@ -113,6 +131,11 @@
             Keep each one until it is acknowledged. The receiver applies entries strictly in sequence, and stores the
             sequence number in the same transaction. If it rejects an entry, it still advances the number and notifies the
             sender, so that later entries are not blocked.
+        - checklist: overload
+          if: [backlog, drain]
+          say: >-
+            An outage of $outage leaves a backlog of up to $backlog changes. If the receiver takes $intake, it drains in $drain,
+            and its data is out of date until then. Store the time of each change, so that readers can show its age.
         - {if: connected, say: "Clients in $connected use the server's copy directly, with the same merge rule and change log."}
         - if: pulls
           say: >-
@@ -163,9 +186,10 @@
       operation.writes.all(d, size(d.invariants) == 0)
     blind: size(operation.read_then_write) == 0 && size(operation.calls) == 0 && size(operation.publishes) == 0
     # One row is planned for 250 updates a second, because each holds its lock until the commit.
-    is_hot: >-
-      operation.writes.exists(d, known(d.hottest_key) ? d.hottest_key * d.peak_writes > 250.0 :
+    hot: >-
+      operation.writes.filter(d, known(d.hottest_key) ? d.hottest_key * d.peak_writes > 250.0 :
       known(d.items) && d.items > 0 && d.peak_writes > 250.0 * double(d.items))
+    is_hot: size(hot) > 0
     tolerates_loss: >-
       operation.writes.all(d, known(d.data_loss) ? d.data_loss > duration('0s') :
       known(operation.requirements.data_loss) && operation.requirements.data_loss > duration('0s'))
@@ -228,28 +252,24 @@
           Take up to 1,000 events or 1 s at a time, sum them by key, and add the sums in one transaction, in key order.
           Store the batch's position with the sums, so that a replay adds nothing, and acknowledge after the commit. If the
           store has no transactions, keep each consumer's own totals and position in one row for each key instead.
-    slotted-counter:
-      title: Slotted counters
-      test: [the sum of the rows equals the number of concurrent increments]
-      phrase: slotted counters
-      summary: The busiest counters are spread over several rows, which readers sum.
-      excluded: [{if: "!counts || !is_hot", why: A bounded or ordered item cannot be split.}]
-      supported: [{if: "true", strength: moderate, why: Increments of different rows do not wait for each other.}]
-      rewrite: slotted-counter
-      page: sharding
-      problem: [$subject sends $hot to one row of $item.]
-      build:
-        - checklist: hot-key
-          say: >-
-            Give each busy counter of $item $slots rows, so that $hot becomes at most $limit for each. Increment one at
-            random, and sum them to read.
+    
     group-commit:
       title: Group commit
       test: ["one key takes the peak load, and each request gets its own result"]
       phrase: group commit
       summary: One writer for each key applies the waiting requests in one transaction.
-      excluded: [{if: "counts || !is_hot || size(operation.calls) > 0", why: It needs a busy row and no remote call.}]
-      supported: [{if: "true", strength: weak, why: The row's lock is taken once for many requests.}]
+      excluded:
+        - {if: "counts || !is_hot || size(operation.calls) > 0", why: It needs a busy row and no remote call.}
+        - if: >-
+            hot.all(d, d.invariants.all(i, i in ['non-negative', 'upper-bound']) &&
+            d.writers.all(o, d.name in o.incremented || d.name in o.decremented))
+          why: An amount can be split over several rows, which delays no request.
+      supported:
+        - {if: "true", strength: weak, why: The row's lock is taken once for many requests.}
+        - if: >-
+            hot.exists(d, !d.only_appended && !d.is_busy_state && !(known(d.type) && d.type == 'counter' && size(d.invariants) == 0))
+          strength: moderate
+          why: The row holds no amount that could be split.
       rewrite: group-commit
       page: single-writer-engine
       problem: ["$subject sends $hot to one row, which cannot be split."]
@@ -260,6 +280,74 @@
             and applies them in order in one transaction that locks the row: $commits instead of $hot.
         - Respond to each request after the commit. The row lock keeps the result correct if two processes overlap.
 
+- topic: hot-rows
+  for: data
+  stage: sizing
+  when: data.budgets.exists(b, b.kind == 'hot-key')
+  asks: How does the busiest row of {data.name} keep up?
+  options:
+    slotted-counter:
+      title: Slotted counters
+      test: [the sum of the rows equals the number of concurrent increments]
+      phrase: slotted counters
+      summary: The busiest counters are spread over several rows, which readers sum.
+      excluded: [{if: size(data.invariants) > 0, why: Each part would need its own bound.}]
+      rewrite: slotted-counter
+      page: sharding
+      problem: &one_row
+        - if: hold
+          say: One row of $subject gets $hot. A commit holds it for up to $hold, which allows $limit.
+        - One key of $subject gets $hot, and a key is planned for $limit.
+      build:
+        - checklist: hot-key
+          say: Give each busy counter of $subject $parts rows, so that each gets $each. Increment one at random, and sum them to read.
+    divided-quantity:
+      title: Shares of a quantity
+      test: ["concurrent requests for the last units never exceed the bound, and leave none unused"]
+      phrase: a quantity divided into shares
+      summary: The busiest amounts are divided among several rows, each of which keeps its own bound.
+      excluded: [{if: size(data.invariants) == 0, why: A counter without a bound needs no shares.}]
+      rewrite: slotted-counter
+      page: sharding
+      problem: *one_row
+      build:
+        - checklist: hot-key
+          say: >-
+            Divide each busy amount of $subject among $parts rows, so that each gets $each. Take from one at random, within that
+            row's bound. If it is short, try the others before you reject the request.
+        - Once every share is used up, reject requests from memory, and check again every second.
+
+- topic: closing-reads
+  for: operation
+  stage: sizing
+  when: size(operation.reads) > 0 && operation.writes.exists(d, known(d.states))
+  asks: What keeps the rows that {operation.name} has read from changing before it commits its change of state?
+  options:
+    lock-closing-row:
+      title: Lock before the read
+      summary: The transaction locks the row whose state it changes, and only then reads the rows that depend on it.
+      rewrite: lock-closing-row
+      build:
+        - >-
+          Lock the row of $item before you read $read. Otherwise $adders can commit between that read and the change of
+          state, and its write is accepted but never seen.
+
+- topic: contended-rows
+  for: operation
+  stage: sizing
+  when: "!known(operation.batch) && operation.read_then_write.exists(d, d.budgets.exists(b, b.bound == 'row-lock'))"
+  asks: Do requests of {operation.name} wait for a busy row, or retry?
+  options:
+    queued-row:
+      title: Lock on a busy row
+      summary: Requests queue for the row's lock.
+      rewrite: queued-row
+      build:
+        - checklist: hot-key
+          say: >-
+            Lock the row of $item when you read it, so that requests queue instead of conflicting and retrying. A commit
+            holds it for up to $hold, so one row takes at least $limit; the busiest gets $hot.
+
 - topic: ingestion
   for: operation
   stage: data-paths
@@ -267,7 +355,16 @@
   when:
     - operation.is_write && operation.can_be_called && operation.is_short_form && size(operation.calls) == 0
     - size(operation.read_then_write) == 0 && operation.peak_rate >= 1000.0
-    - operation.writes.all(d, known(d.class) && d.class in ['analytics', 'telemetry'])
+    - any:
+        - operation.writes.all(d, known(d.class) && d.class in ['analytics', 'telemetry'])
+        - all:
+            - operation.peak_rate >= 10000.0 && size(operation.writes) == 1 && size(operation.reads) == 0
+            - >-
+              operation.writes.all(d, d.only_appended && !d.is_blob && !known(d.states) &&
+              (d.is_log || !known(d.class) || !(d.class in ['money', 'inventory', 'order', 'booking'])) &&
+              (size(d.invariants) == 0 || d.is_log && d.invariants == ['unique']) && d.readers.all(o, size(o.needs.session) == 0))
+            - "!known(operation.requirements.consistency) || operation.requirements.consistency == 'eventual'"
+            - "!known(operation.requirements.ordering) || operation.requirements.ordering == 'per-key'"
     - "!operation.writes.exists(d, d.readers.exists(o, o.needs_latest || size(o.follows) > 0))"
     # A loader inserts rows, but a register keeps only its latest value.
     - "!operation.writes.exists(d, known(d.type) && d.type == 'register')"
@@ -699,6 +796,32 @@
       summary: The store makes several writes atomic only if the operation asks for a transaction.
       edits: {coordinated_by: local-transaction}
       build: ["Make its writes in one transaction."]
+
+- topic: large-batches
+  for: operation
+  stage: workers
+  when: operation.is_large_batch
+  asks: How does {operation.name} work through its rows?
+  options:
+    chunked-batch:
+      title: Chunks with a checkpoint
+      test: ["a run that you kill halfway resumes at its checkpoint, and handles each row once"]
+      phrase: a checkpointed batch
+      summary: The job commits a chunk of rows at a time, with its position.
+      rewrite: chunked-batch
+      page: work-queue
+      problem: ["$subject handles $rows rows in each run, which is too many for one transaction."]
+      build:
+        - checklist: all-restart
+          if: local
+          say: Take $size rows at a time, in key order. Commit the last key with each chunk, and resume from it after a crash.
+        - checklist: all-restart
+          if: calls
+          say: Take $size rows at a time, in key order. Record the last key once each call of the chunk is recorded, and resume from it.
+        - checklist: overload
+          if: [rate, deadline]
+          say: "Spread the work over the deadline: $rows ÷ $deadline = $rate."
+        - {if: [copies, lag], say: "Pause while $copies lags by more than $lag, so that its readers stay within their `staleness`."}
 
 - topic: long-jobs
   for: operation

@@ -21,6 +21,8 @@
     expires_soon: >-
       kind == 'session' || known(data.expires_after) && data.expires_after <= duration('24h') &&
       size(data.transient) == 0 && !known(data.keep_for)
+    fits_in_memory: >-
+      data.total_size > 0.0 ? data.total_size <= 500000000000.0 : expires_soon || known(data.items) && data.items <= 1000000000
     is_large: data.total_size > 10000000000000.0 || data.peak_writes > 10000.0
   asks: Which kind of store holds {data.name}?
   options:
@@ -59,14 +61,17 @@
       summary: Keys and structures in memory.
       excluded:
         - {if: is_special || data.needs_one_decision, why: A memory store can lose acknowledged writes.}
-        - {if: "!is_copy && (is_durable || !(expires_soon || data.is_disposable))", why: The data must not be lost.}
+        - if: >-
+            !is_copy && (is_durable || !(expires_soon || data.is_disposable ||
+            data.is_busy_state && data.total_size <= 500000000000.0))
+          why: The data must not be lost.
       supported:
         - {if: "true", strength: weak, why: The data is short-lived or can be rebuilt.}
         - if: >-
             data.peak_writes + data.peak_reads > 5000.0 && (expires_soon || kind in ['feed', 'counter']) && data.total_size < 500000000000.0 ||
             data.peak_writes >= 1000.0 && data.is_disposable && data.total_size < 5000000000.0 &&
             (data.total_size > 0.0 || !data.only_appended && (expires_soon || known(data.items) && data.items <= 5000000)) ||
-            is_copy && known(data.type) && data.type == 'set'
+            is_copy && known(data.type) && data.type == 'set' || data.is_busy_state && fits_in_memory
           strength: strong
           why: Memory takes this load for a fraction of the cost.
     columns:
@@ -114,7 +119,9 @@
       supported:
         - if: >-
             data.writers.exists(o, known(o.requirements.ordering) && o.requirements.ordering == 'total') &&
-            data.peak_writes > 5000.0
+            data.peak_writes > 5000.0 ||
+            data.peak_writes >= 10000.0 && known(data.hottest_key) && data.hottest_key * data.peak_writes > 500.0 &&
+            data.writers.exists(o, known(o.requirements.ordering) && data in o.read_then_write)
           strength: strong
           why: No database orders this many writes of one key.
 
@@ -319,6 +326,7 @@
       may_be_cached && known(operation.requirements.latency) && sources.all(d, known(d.class) && d.class == 'content') &&
       topology.regions.exists(r, known(r.kind) && r.kind == 'clients' && r.name in operation.client_regions)
     is_small: sources.all(d, d.total_size <= 250000000.0 && (d.total_size > 0.0 || known(d.class) && d.class == 'configuration'))
+    fits_each_process: may_be_cached && is_small && operation.peak_rate > 5000.0 && sources.all(d, d.peak_writes <= 10.0)
     # A writer may read other items from a replica if it must not wait for their region.
     may_read_locally: >-
       !operation.is_write || is_remote && size(operation.read_then_write) == 0 &&
@@ -358,8 +366,8 @@
       summary: The operation reads from a replica, which can lag.
       excluded: [{if: "!may_read_locally || !may_lag || !operation.can_be_called && !known(operation.every)", why: The operation needs current data.}]
       supported:
-        - {if: is_remote, strength: strong, why: The primary is far from some clients.}
-        - {if: operation.peak_rate > 20000.0 || is_long_query, strength: strong, why: The reads would slow the primary.}
+        - {if: is_remote && !fits_each_process, strength: strong, why: The primary is far from some clients.}
+        - {if: operation.peak_rate > 20000.0 && !fits_each_process || is_long_query, strength: strong, why: The reads would slow the primary.}
         - {if: operation.peak_rate > 5000.0, strength: weak, why: Replicas share the reads.}
       rewrite: replica-read
       page: regional-reads
@@ -394,8 +402,10 @@
         - {if: "!may_be_cached || sources.all(d, d.is_blob)", why: The operation needs current data.}
         - {if: "operation.queries.exists(q, q.kind in ['text', 'vector', 'location'])", why: Two searches are rarely the same.}
       supported:
-        # A writer already waits for its store, and local copies save it a second round trip.
-        - if: (operation.peak_rate > 60000.0 || is_hot) && !(operation.is_write && is_small && operation.peak_rate > 5000.0)
+        # Local copies save the round trip, unless a reader's data changes too often to follow.
+        - if: >-
+            (operation.peak_rate > 60000.0 || is_hot) &&
+            !(fits_each_process || operation.is_write && is_small && operation.peak_rate > 5000.0)
           strength: strong
           why: The reads exceed what the store or one key takes.
         - {if: operation.peak_rate > 1000.0 || is_bulky, strength: weak, why: A hit costs less than a read of the store.}
@@ -431,13 +441,16 @@
       test: [a process keeps answering while the store is unreachable]
       phrase: local copies
       summary: Every process holds a small data set in full, and follows its changes.
-      excluded: [{if: "!may_be_cached", why: The operation needs current data.}]
+      excluded:
+        - {if: "!may_be_cached", why: The operation needs current data.}
+        - {if: "sources.exists(d, d.peak_writes > 1000.0)", why: The data changes too often for every process to follow it.}
       supported:
         - if: >-
             is_small && (operation.peak_rate > 5000.0 || (is_bulky || size(operation.client_regions) > 1 && operation.peak_rate >= 100.0) &&
             sources.all(d, d.peak_writes <= 10.0))
           strength: strong
           why: The data is small, and read far more often than it changes.
+        - {if: is_small && operation.needs_instant_answer, strength: strong, why: The latency target leaves little time for a round trip.}
         - {if: "operation.peak_rate > 5000.0 && size(operation.client_regions) > 1", strength: weak, why: Reads then need no network.}
       rewrite: local-copy
       page: local-copies
@@ -491,10 +504,49 @@
     planned-shards:
       title: Shards
       summary: Each shard stays within its planning figure.
+      phrase: shards
       rewrite: shards
+      page: sharding
+      test: ["one shard sustains its share of the peak load, and the keys spread evenly"]
+      problem: [{if: [load, each, primary], say: "$subject must take $load, and one shard is planned for $each."}]
+      build:
+        - checklist: overload
+          if: [load, each]
+          say: "Split $subject into $shards: $load ÷ $each for each."
+        - {if: least, say: "That is rounded up to the usual minimum for its product."}
+        - {if: keys, say: "Shard $keys, through a hash."}
+        - if: companions
+          say: Put each row of $companions in the shard that its transaction already writes, so that one shard commits both.
+        - if: unique
+          say: A unique index covers one shard, so the shard key of $unique must be its unique value, or a part of it.
+        - if: crossing
+          say: >-
+            $crossing writes under two keys, and so in two shards; the count includes both writes. Use two-phase commit, with
+            a replicated record of each decision, as a distributed SQL database does. To avoid it, give those items one `key`.
+        - {if: scattered, say: "$scattered reads without the shard key, so each read goes to every shard."}
       confirm:
+        - if: identified
+          say: Each request for $identified names the ID of its row. If another field is the shard key, set `key`.
         - if: unkeyed
           say: Every request for $unkeyed names a partition key. Set `key` on each item.
+
+- topic: counters-in-memory
+  for: operation
+  stage: safeguards
+  when:
+    - operation.can_be_called && !known(operation.fallback)
+    - operation.read_then_write.exists(d, known(d.type) && d.type == 'counter' && size(d.invariants) == 0)
+    - operation.written_stores.all(s, known(s.flush) && s.flush == 'none')
+  asks: What does {operation.name} do without its counters?
+  options:
+    fail-open:
+      title: Counters in memory
+      summary: A request that only counts can continue without its store.
+      build:
+        - checklist: node-slow
+          say: >-
+            If the count only limits requests, let them pass while its store is down (fail open), and declare that as a
+            `fallback`. To avoid the round trip too, give each process a share of each limit, and reconcile the shares every second.
 
 - topic: regional-failover
   for: store

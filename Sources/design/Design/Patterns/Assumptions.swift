@@ -5,14 +5,8 @@ import YAMLDocument
 
 /// Writes into the spec what the design takes for granted, so that the analysis and the prices use it.
 enum Assumptions {
-  /// The default row size in bytes, the default retention periods in seconds, and the total size in
-  /// bytes above which these assumptions matter.
-  private static let usual = (
-    itemSize: 500.0, retention: 365 * 86400.0, telemetry: 90 * 86400.0, notable: 100e9
-  )
-
-  /// The factor by which a guessed size can be too large.
-  private static let guessError = 4.0
+  /// The size in bytes from which an estimate decides a price, or how old rows are removed.
+  private static let notableSize = 100e9
 
   static let topology: Rewrite = { _, sketch, workload in
     guard workload.input.topology.regions.isEmpty else { return nil }
@@ -48,18 +42,15 @@ enum Assumptions {
     var rest = scale?.dataSize.map { Double($0.value.bytes) } ?? 0
     var unsized: [DataNode] = []
     var sums: [String] = []
-    // The total size of bulky items, which will be stored outside the relational primary.
-    var bulk = 0.0
+
     for item in graph.data {
       if let bytes = item.value.statedBytes {
         rest -= bytes
-        if item.isBulky { bulk += bytes }
       } else if let (bytes, sum) = retained(item, at: workload.facts.growthRate(of: item)),
         workload.isOpen(item)
       {
         sketch.data[item.name]["size"] = .size(bytes)
         rest -= bytes
-        if item.isBulky { bulk += bytes }
         sums.append("\(code(item.name)) reaches \(sum)")
       } else {
         unsized.append(item)
@@ -77,32 +68,16 @@ enum Assumptions {
     let total = scale?.dataSize.map { Double($0.value.bytes) }
     var guesses: [String] = []
     let primary = workload.input.catalog.archetype(.sql)?.envelope[.size] ?? .infinity
-    var room = 0.8 * primary / workload.growth + min(rest + bulk, 0)
     for item in unsized where total == nil && workload.isOpen(item) {
-      let each = item.value.itemSize.map { Double($0.value.bytes) } ?? usual.itemSize
-      let time = min(
-        item.lifetime ?? (item.isOf(.telemetry) ? usual.telemetry : usual.retention),
-        5 * usual.retention)
-      let bytes =
-        item.value.items.map { Double($0.value) * each } ?? workload.facts.growthRate(of: item)
-        * each
-        * time
-      guard bytes >= usual.notable else { continue }
-      let basis =
-        "\(item.isBlob ? "objects" : "rows") of \(sizeText(each)) that accumulate for \(timeText(time))"
-      // If the size rests on a guessed row size, cap it at what fits in one relational primary, so
-      // that a guess does not rule out that design. Do not cap a size that exceeds the primary's
-      // capacity by more than the guess could be wrong.
-      let isCapped =
-        item.value.itemSize == nil && !item.isBlob && bytes > room && bytes <= guessError * primary
-      let planned = rounded(isCapped ? max(room, usual.notable) : bytes)
-      if !item.isBlob { room -= planned }
-      sketch.data[item.name]["size"] = .size(planned)
+      // With two assumed factors, the size would be an invention. `OpenFigures` asks for it instead.
+      guard let estimate = SizeEstimate(item, workload.facts), estimate.assumedFactors < 2 else {
+        continue
+      }
+      let decidesEarly = !workload.input.isVendorFree || item.lifetime != nil || item.isBlob
+      guard estimate.bytes >= (decidesEarly ? notableSize : primary / 10) else { continue }
+      sketch.data[item.name]["size"] = .size(rounded(estimate.bytes))
       sketch.markAsGuess("size", of: item.name, in: "data")
-      guesses.append(
-        isCapped
-          ? "\(code(item.name)) stays within \(sizeText(planned)), although \(basis) would reach \(sizeText(rounded(bytes)))"
-          : "\(code(item.name)) holds \(sizeText(planned)), with \(basis)")
+      guesses.append("\(code(item.name)) holds \(estimate.sum)")
     }
     return [
       "unrated": rate > 0 ? codes(unrated.map(\.name)) : nil,

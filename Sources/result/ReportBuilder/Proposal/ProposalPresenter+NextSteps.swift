@@ -34,10 +34,15 @@ extension ProposalPresenter {
   /// The assumptions for the user to confirm, most influential first.
   private var confirmations: [String] {
     let blueprints = BlueprintSections(sections)
-    let assumed = DistinctTexts.merged(sections.assumptions).map {
+    let isQuestion = { (text: String) in text.prefix { $0 != "." }.contains("? ") }
+    let questions = sections.assumptions.filter(isQuestion).map {
+      "**" + $0.replacing("? ", with: "?** ", maxReplacements: 1)
+    }
+    let assumed = DistinctTexts.merged(sections.assumptions.filter { !isQuestion($0) }).map {
       "Confirm: \(English.lowercasingFirst($0))"
     }
-    return [blueprints.examples].compactMap(\.self) + assumed + distances + blueprints.questions
+    return questions + [blueprints.examples].compactMap(\.self) + assumed + distances
+      + blueprints.questions
   }
 
   /// What the estimates assume about the distances between locations.
