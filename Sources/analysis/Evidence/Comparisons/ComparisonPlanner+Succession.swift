@@ -46,7 +46,9 @@ extension ComparisonPlanner {
   /// The name of a simulated consensus algorithm, and of the store's protocol if that differs.
   func simulated(_ shape: CommitShape, for protocolName: String?) -> String {
     let algorithm = shape.algorithm ?? ""
-    guard let protocolName, !protocolName.contains(" "), !algorithm.hasSuffix(protocolName) else { return algorithm }
+    guard let protocolName, !protocolName.contains(" "), !algorithm.hasSuffix(protocolName) else {
+      return algorithm
+    }
     return "\(protocolName) (simulated as \(algorithm))"
   }
 

@@ -54,7 +54,9 @@ struct StoreDescription {
   /// A primary and its standbys, as a noun phrase; `nil` for any other mechanism.
   var primaryAndStandbys: String? {
     let standbys = members.count(where: \.holdsData) - 1
-    guard scheme.tolerance == .leaderBased, scheme.hasLeader, standbys > 0, !hidesNodes else { return nil }
+    guard scheme.tolerance == .leaderBased, scheme.hasLeader, standbys > 0, !hidesNodes else {
+      return nil
+    }
     let mode = access.write.quorum.answers > 1 ? "a synchronous" : "an asynchronous"
     return "a primary with "
       + (standbys == 1 ? "\(mode) standby" : "\(mode.drop { $0 != " " }.dropFirst()) standbys")

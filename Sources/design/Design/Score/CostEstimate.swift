@@ -53,12 +53,15 @@ package struct CostEstimate: Sendable {
   /// The factors between the estimate and the ends of its range.
   private static let spread = (low: 0.75, high: 1.5)
 
-  init(_ facts: FactBase, _ knowledge: KnowledgeBase, tables: [Outline.Table]) {
+  init(
+    _ facts: FactBase, _ knowledge: KnowledgeBase, tables: [Outline.Table], isFirstYear: Bool = true
+  ) {
     let graph = facts.graph
     paths =
       graph.data.count { !$0.value.derivedFrom.isEmpty }
       + graph.operations.count { $0.value.batch != nil }
     var pricing = Pricing(facts, knowledge, tables: tables)
+    pricing.isFirstYear = isFirstYear
     var lines = facts.graph.stores.compactMap { pricing.line(for: $0) }
     lines += pricing.serverLine().map { [$0] } ?? []
     self.lines = lines
@@ -136,6 +139,15 @@ package struct CostEstimate: Sendable {
     guard !reasons.isEmpty else { return nil }
     return "It \(English.list(reasons))."
       + (more <= -1 ? " That outweighs a saving of about \(dollarText(-more)) a month." : "")
+  }
+}
+
+extension TargetDesign {
+  /// The monthly cost once the data has reached its full retention; `nil` if the first year costs about as much.
+  package var costAtFullRetention: Double? {
+    let later = CostEstimate(
+      analysis.facts, analysis.knowledge, tables: score.outlines.tables, isFirstYear: false)
+    return later.total > 1.1 * score.cost.total ? later.total : nil
   }
 }
 

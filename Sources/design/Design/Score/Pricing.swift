@@ -12,6 +12,8 @@ struct Pricing {
   private let tables: [Outline.Table]
   let prices: PriceList
   private var products: Set<String> = []
+  /// Whether to price only the data that a new system accumulates in its first year.
+  var isFirstYear = true
 
   /// The fraction of its planning capacity up to which a server runs on a burstable machine.
   private static let burstableLoad = 0.4
@@ -77,7 +79,7 @@ struct Pricing {
         peak.instances, .vcpu, "vCPUs at peak times",
         share: peak.months / Double(max(peak.instances, 1)))?.following(.instanceRate),
     ].compactMap(\.self)
-    let requests = services.flatMap(\.operations).filter(\.isRequest)
+    let requests = services.flatMap(\.operations).filter { $0.isRequest && !$0.isLookup }
     let regions = Set(requests.flatMap { $0.service?.places.map(\.region) ?? [] }).count
     if cloud != nil, regions > 0, steady + idle + micro > 1 {
       let millions =
@@ -96,7 +98,7 @@ struct Pricing {
   /// Returns `nil` for a store on devices or at sites, whose hardware is not part of the bill.
   mutating func line(for store: StoreNode) -> CostEstimate.Line? {
     let profile = StoreProfile(
-      store, in: facts, knowledge: knowledge, tables: tables)
+      store, in: facts, knowledge: knowledge, tables: tables, isFirstYear: isFirstYear)
     guard !profile.isOnClients else { return nil }
     var line = CostEstimate.Line(
       name: store.name, product: (store.product?.id ?? "") + (profile.offering?.skill ?? ""),

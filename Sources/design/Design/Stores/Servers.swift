@@ -10,6 +10,8 @@ enum Servers {
   /// The requests per second that one instance handles.
   static let instanceRate = 1000.0
   private static let instanceCores = 2.0
+  /// The work of a lookup in process memory, as a share of that of a request over the network.
+  private static let lookupCost = 0.01
   /// The overprovisioning factor that covers the peak load if one of three zones fails.
   private static let spare = 1.5
   private static let mostInstances = 900.0
@@ -110,7 +112,8 @@ enum Servers {
   static func requests(of operation: OperationNode, _ budgets: BudgetSheet) -> Double {
     let rate = budgets.rates[operation.name]
     let requests = (operation.isRequest ? rate?.items : rate?.runs) ?? 0
-    return max(requests, busyCores(of: operation, budgets) / instanceCores * instanceRate)
+    let weight = operation.isLookup ? lookupCost : 1
+    return max(weight * requests, busyCores(of: operation, budgets) / instanceCores * instanceRate)
   }
 
   /// The number of concurrent long background runs at peak, by Little's law. A run that calls no
@@ -169,4 +172,9 @@ enum Servers {
       .filter(workload.input.regions.contains)
     return regions.isEmpty ? [workload.input.regions[0]] : regions
   }
+}
+
+extension OperationNode {
+  /// Whether the operation only reads the memory of its own process.
+  var isLookup: Bool { isInProcess && writes.isEmpty }
 }

@@ -143,6 +143,9 @@ package struct DesignTradeOffs {
     }
     let method = [
       "The amounts are US dollars at list prices\(cost.date.map { " from \($0) or later" } ?? ""), without staff, support or the application's own traffic.",
+      target.costAtFullRetention.map {
+        "They are for the end of the first year. At full retention, the total is \(CostEstimate.rangeText($0, after: "about ")) a month."
+      },
       cost.lines.contains(where: \.isProxy)
         ? "A proxy is the price of comparable cloud machines." : nil,
     ]

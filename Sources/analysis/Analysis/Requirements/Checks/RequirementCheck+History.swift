@@ -72,7 +72,8 @@ extension RequirementCheck {
     }
     if conclusion.status == .met, !operated.isEmpty {
       conclusion = .metIf(
-        "an operator promotes a standby of \(operated.labels) only once it has every acknowledged write")
+        "an operator promotes a standby of \(operated.labels) only once it has every acknowledged write"
+      )
     }
     guard conclusion.holds, !lossy.isEmpty else { return conclusion }
     conclusion.reason +=
