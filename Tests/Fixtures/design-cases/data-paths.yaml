@@ -78,15 +78,15 @@ increments that must not be lost:
     constraints: {required: postgresql}
     data: {votes: {class: counter, hottest_key: 80%, data_loss: none}}
     operations: {vote: {writes: [votes], update: increment, rate: 5k/s}}
-  uses: [slotted-counter@vote]
+  uses: [slotted-counter@votes]
   avoids: [buffered-counter]
-  target: {data: {votes: {hottest_key: 5%}}} # 4,000/s need 16 rows of 250/s.
+  target: {data: {votes: {hottest_key: 1.6%}}} # 4,000/s need 52 rows at half of 150/s.
   broken: [{set: {data.votes.hottest_key: 80%}, finds: hot-key-overloaded}]
 
-a hot bounded row:
+a hot row that is no plain amount:
   spec:
     data: {stock: {class: inventory, invariants: [non-negative], hottest_key: 80%}}
-    operations: {take: {writes: [stock], update: decrement, rate: 6k/s}}
+    operations: {take: {reads: [stock], writes: [stock], rate: 6k/s}}
   uses: [group-commit@take]
   avoids: [slotted-counter, buffered-counter]
   target:
@@ -472,3 +472,25 @@ a peak above a quota ends with the day's volume:
       forward: {consumes: [Submitted], calls: [registry], requirements: {deadline: 2h}}
   needs: {operations.forward.requirements.deadline: met} # An hour at peak queues 3,600 calls.
   findings: [rate-limit-exceeded]
+
+a nightly job with many rows:
+  spec:
+    data: {prices: {class: content}}
+    operations: {reprice: {every: 1d, burst: 3600000, writes: [prices], requirements: {deadline: 1h}}}
+  uses: [chunked-batch@reprice, chunk-key@reprice]
+  avoids: [period-key]
+  figures: {chunked-batch: ["3,600,000 ÷ 1 h = 1,000/s"]}
+
+a stream that needs several partitions:
+  spec:
+    data: {hits: {type: log, key: page-id, size: 1TB}}
+    operations: {hit: {writes: [hits], rate: 80k/s}}
+  uses: [log-first@hit, planned-shards@bus]
+
+a hot bounded amount:
+  spec:
+    constraints: {required: postgresql}
+    data: {seats: {class: inventory, invariants: [non-negative], items: 1}, sales: {class: order}}
+    operations: {sell: {writes: {seats: {update: decrement}, sales: {update: insert}}, rate: 900/s}}
+  uses: [divided-quantity@seats]
+  broken: [{set: {data.seats.hottest_key: 100%}, finds: hot-key-overloaded}]

@@ -66,7 +66,7 @@ a few rows share a high rate:
   spec:
     data: {votes: {class: counter, items: 2, data_loss: none}}
     operations: {vote: {writes: [votes], update: increment, rate: 3k/s}}
-  uses: [slotted-counter@vote]
+  uses: [slotted-counter@votes]
   stores: {votes: sql}
 
 a busy copy is updated in batches:
@@ -115,7 +115,7 @@ a short peak is billed as one:
   spec:
     system: {name: Test, stage: greenfield, scale: {peak_duration: 20m}}
     data: {votes: {type: log, key: viewer-id, size: 100GB}}
-    operations: {vote: {writes: {votes: {update: append}}, rate: 60k/s, per_day: 4M}}
+    operations: {vote: {writes: {votes: {update: append}}, rate: 60k/s, per_day: 4M, requirements: {consistency: linearizable}}}
   costs_under: 3000 # The servers of the peak alone cost $6,000 for a month.
 
 positions that may be lost stay in memory:

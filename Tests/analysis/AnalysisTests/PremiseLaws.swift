@@ -146,7 +146,10 @@ struct PremiseLaws {
     #expect(!result.conclusion.holds || contradictions.map(\.rule.id) == [])
     #expect(
       (result.conclusion.caveat == .acceptedLoss)
-        == (failover.keepsOneHistory && failover.isAutomatic && !failover.isSynchronous))
+        == (failover.keepsOneHistory && failover.acceptsLoss && !failover.isSynchronous))
+    if !failover.isAutomatic, !failover.isSynchronous, !failover.acceptsLoss {
+      #expect(result.conclusion.status == .metIf)
+    }
   }
 
   // MARK: Quorums

@@ -125,7 +125,7 @@ struct ReferenceDesignTests {
 
   @Test(arguments: [
     (
-      "data: {rules: {size: 1MB}}\noperations: {test: {reads: [rules], rate: 90k/s, per_day: 1M, requirements: {staleness: 1m}}}",
+      "data: {rules: {size: 1GB}}\noperations: {test: {reads: [rules], rate: 70k/s, per_day: 1M, requirements: {staleness: 1m}}}",
       "services.app.instances"
     ),
     (
