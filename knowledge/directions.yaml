@@ -206,6 +206,13 @@ directions:
     why: After a timeout or a crash, the sender cannot tell whether the effect happened
     drill: kill % after its write or call but before it responds, and check that the retry does not repeat that work
   - topic: transactions
+    rules: [no-lost-message]
+    for: operation
+    when: known(operation.polls.cursor) && operation.polls.cursor != 'commit-order'
+    do: read changes in commit order
+    why: A row can commit after the cursor has passed its number
+    drill: hold one transaction open while a later one commits, and check that % processes both rows
+  - topic: transactions
     rules:
       [handed-over-counts-as-handled, no-lost-message, exactly-once-wanted-at-most-once-given, error-swallowed,
        redelivery-not-offered]

@@ -140,7 +140,8 @@ struct OutcomeTests {
     let report = try verify(spec(checkout("when: error")))
     let violation = try #require(report.check(.atomicity, "close").violation)
     #expect(violation.faults == 0)
-    #expect(report.explain(violation).message.contains("`refund` reverses the call to `card`"))
+    #expect(
+      report.explain(violation).message.contains("`refund` reverses the `capture` call to `card`"))
   }
 
   @Test(arguments: [("error", Expected.stated), ("after-undo", .holds)])

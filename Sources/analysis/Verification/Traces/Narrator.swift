@@ -111,9 +111,23 @@ struct Narrator {
   func effect(_ action: PlannedAction) -> String { "the \(noun(for: action))" }
 
   func noun(for action: PlannedAction) -> String {
-    if let service = action.service { return "call to \(code(design.services[service].name))" }
+    if let service = action.service {
+      return
+        "\(distinguishingStep(of: action).map { code($0) + " " } ?? "")call to \(code(design.services[service].name))"
+    }
     if action.publication != nil { return "publication of \(code(action.events[0]))" }
     return "write to \(items(action.writes.map(\.cell)))"
+  }
+
+  /// The name of a call's step, if the one operation that calls its service does so in several steps.
+  private func distinguishingStep(of action: PlannedAction) -> String? {
+    func calls(_ step: AbstractDesign.Step) -> Bool { step.calls.contains { $0 == action.service } }
+    let callers = Set(group.roles.compactMap(\.operation)).map { design.operations[$0].steps }
+      .filter { $0.contains(where: calls) }
+    guard callers.count == 1, callers[0].count(where: calls) > 1, let step = action.step,
+      callers[0].indices.contains(step)
+    else { return nil }
+    return callers[0][step].name
   }
 
   mutating func participant(_ name: String, _ kind: Trace.Participant.Kind) -> Int {
