@@ -134,6 +134,7 @@
         how: >-
           Persist the {operation.name} request, return `pending`, call {slowest_call.name} from a worker, and let the client
           query the outcome.
+        gives: []
         cost: Clients must handle a pending response.
         decision: how a client learns the outcome of a pending request
         record: .steps
@@ -146,6 +147,7 @@
         how: >-
           Persist the {operation.name} request, return `pending`, call {slowest_call.name} from a worker, and let the client
           query the outcome.
+        gives: []
         cost: Clients must handle a pending response.
         decision: how a client learns the outcome of a pending request
         record: .steps
@@ -157,6 +159,7 @@
       - if: size(operation.acts_at) == 0
         to: Wait at most {times(target, 0.5)}, and continue without the response if it is optional (`call_timeout`, `fallback`).
         favours: latency
+        gives: []
         cost: Some responses are partial.
         decision: what {operation.name} returns without {slowest_call.name}
         record: ".call_timeout: {times(target, 0.5)}; .fallback: a partial response"
@@ -442,6 +445,7 @@
           If a delay is acceptable, store the request durably and respond with `pending`. Complete it when {weakest.name}
           recovers.
         favours: availability
+        gives: []
         cost: Clients must handle a pending response.
         decision: how a client learns the outcome of a pending request
         record: .steps
@@ -454,6 +458,7 @@
           If a delay is acceptable, store the request durably and respond with `pending`. Complete it when {weakest.name}
           recovers.
         favours: availability
+        gives: []
         cost: Clients must handle a pending response.
         decision: how a client learns the outcome of a pending request
         record: .steps
@@ -468,6 +473,7 @@
       - if: size(operation.acts_at) == 0
         to: Continue without {weakest.name}, if its result is optional (`fallback`).
         favours: availability
+        gives: []
         cost: Some responses are partial.
         decision: what {operation.name} returns without {weakest.name}
         record: ".fallback: a partial response"
@@ -1523,9 +1529,12 @@
     - size(operation.reads) > 0
     - operation.read_stores.exists(s, s.zone_count > 1)
     - topology.longest_outage > max_age
-  message: >-
-    {operation.name} has a staleness bound of {max_age} and must stay available during a network partition, but a
-    partition can last {topology.longest_outage}.
+  message:
+    - say: >-
+        {operation.name} has a staleness bound of {max_age} and must stay available during a network partition, but a
+        partition can last {topology.longest_outage}.
+    - if: operation.reads.exists(d, known(d.class) && d.class == 'identity')
+      also: If it continues, someone whose access was revoked keeps it for that long.
   why: >-
     After {max_age} without contact, a partitioned replica cannot know whether it is fresh enough. Either it must stop
     responding, or all writers must stop until it reconnects.
@@ -1538,6 +1547,7 @@
   conflict:
     title: A partition can outlast the staleness bound of {operation.name}
     between: [operation.requirements.staleness, operation.requirements.on_partition]
+    explains: [staleness-bound-not-met]
     relaxations:
       - to: Reject {operation.name} requests once the replica is more than {max_age} stale.
         favours: correctness
@@ -1680,6 +1690,7 @@
       - to: Reject {operation.name} requests in a region that has been isolated for {operation.requirements.data_loss}.
         if: is_outlasted
         favours: durability
+        stance: cp
         gives: [on_partition]
         decision: whether a long partition may stop the writes
         record: .requirements.on_partition

@@ -191,6 +191,7 @@
     relaxations:
       - if: size(system.constraints.residency) == 0
         to: Add a third region or a witness, and commit to a majority.
+        gives: []
         favours: availability
         cost: You run a third site, and each commit waits for another region.
         decision: which third region to use

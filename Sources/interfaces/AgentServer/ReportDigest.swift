@@ -166,7 +166,7 @@ struct ReportDigest {
   private func conflict(_ conflict: JSONValue) -> JSONValue {
     let options = conflict.at("relaxations").items.map { $0.at("to") }
     let recommended = options.enumerated().first {
-      Double($0.offset) == conflict.at("settled").number
+      Double($0.offset) == conflict.at("settled").number && conflict.at("settled_by") != .null
     }
     return .record([
       "about": conflict.at("subject"), "because": conflict.at("because"),

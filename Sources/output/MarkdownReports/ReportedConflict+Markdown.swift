@@ -9,23 +9,23 @@ extension ReportedConflict {
     let hasChanges = options.contains { $0.change != nil }
     let rows = options.enumerated().map { index, option in
       let change = option.change ?? (index == 0 && hasFix ? "See below" : "–")
-      return [index == 0 ? "**Recommended:** \(option.action)" : option.action, option.cost ?? "–"]
+      return [
+        index == 0 ? "**\(firstLabel):** \(option.action)" : option.action, option.cost ?? "–",
+      ]
         + (hasChanges ? [change] : [])
     }
     let header = ["option", "cost"] + (hasChanges ? ["change in the spec"] : [])
     let table = MarkdownText.table(header, rows.map { $0.map(MarkdownText.cell) })
-    let reason =
-      priority.map { "The recommendation follows your `priorities` (\($0)). " }
-      ?? ""
-    return [table, reason + assumption].compactMap(\.self)
+    let reason = justification ?? "The spec gives no reason to prefer one; `priorities` can."
+    return [table, "\(reason) \(assumption)"].compactMap(\.self)
   }
 
   private var assumption: String {
     switch treatment {
-    case .followed: "The rest of this report assumes the recommended option."
+    case .followed: "The rest of this report assumes the first option."
     case .followedWithNewFlow:
       "Analyze again after you choose, because some later steps may become unnecessary."
-    case .taken: "This design assumes the recommended option."
+    case .taken: "This design assumes the first option."
     case .open:
       "This design takes none of these options, and the results show what it misses. To take one, change the spec."
     }

@@ -90,7 +90,7 @@ extension ReportedStep {
       }
     let unpatched = patch == nil && checkNote == nil ? edits.map(MarkdownText.code) : []
     return
-      "**\(choice == nil || edits.isEmpty && needs.isEmpty ? kind : "For the recommended option").** \(text)"
+      "**\(choice == nil || edits.isEmpty && needs.isEmpty ? kind : "For the first option").** \(text)"
       + (unpatched.isEmpty ? "" : " In the spec: \(unpatched.joined(separator: ", ")).")
   }
 

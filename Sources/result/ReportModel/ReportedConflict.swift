@@ -33,10 +33,10 @@ package struct ReportedConflict: Sendable {
   /// The affected subjects, and the spec keys of the conflicting requirements.
   package let subjects: [String]
   package let keys: [String]
-  /// The possible resolutions, starting with the recommended one.
+  /// The possible resolutions, starting with the recommended or assumed one.
   package var options: [Option] = []
-  /// The entry of the spec's `priorities` that determined the recommendation, if any.
-  package var priority: String?
+  /// Why the first option is recommended, as a sentence; `nil` if it is only assumed.
+  package var justification: String?
   package var treatment = Treatment.followed
   /// The number of the step in which the user decides.
   package var step: Int?
@@ -46,10 +46,12 @@ package struct ReportedConflict: Sendable {
     self.keys = keys
   }
 
+  package var firstLabel: String { justification == nil ? "Assumed" : "Recommended" }
+
   /// The reason and the options as one paragraph.
   package var paragraph: String {
     let labeled = options.enumerated().map {
-      "*\($0 > 0 ? "Alternative" : "Recommended"):* \($1.action)"
+      "*\($0 > 0 ? "Alternative" : firstLabel):* \($1.action)"
     }
     return ([reason] + labeled).joined(separator: " ")
   }

@@ -24,7 +24,7 @@ import Testing
     let report = try Tool.run("analyze", "-", input: spec).output
     #expect(report.ranges(of: "*Recommended").count == 1 && report.contains("(escrow)"))
     #expect(
-      report.ranges(of: "```diff").count == 1 && report.contains("**For the recommended option.**"))
+      report.ranges(of: "```diff").count == 1 && report.contains("**For the first option.**"))
     #expect(!report.contains("Lock the row"), "\(report)")
     let folder = try TemporaryFolder()
     let file = try folder.file("system.yaml", spec)

@@ -30,6 +30,15 @@ package struct RequirementChoice: Sendable {
     package let gives: [RequirementKind]
     /// The latency target that `summary` names, if it names one.
     package var latencyTarget: Duration?
+    /// Whether the option is known to keep every requirement. An empty `gives` does not show that.
+    var keepsRequirements = false
+  }
+
+  /// The values of `reason` that name neither a priority nor a decision topic.
+  package enum Reason: String, Sendable {
+    case keepsRequirements = "keeps-requirements"
+    case dataClass = "data-class"
+    case onlyOption = "only-option"
   }
 
   /// A title that replaces the rule's title, if any.
@@ -47,7 +56,7 @@ package struct RequirementChoice: Sendable {
   package var store: String?
   /// An index into `options`.
   package var recommended = 0
-  /// The priority or decision topic that selects the recommended option; `nil` for the default.
+  /// The priority, decision topic or `Reason` that selects the option; `nil` if it is only assumed.
   package var reason: String?
   /// Whether an option was excluded because it contradicts the behavior that was chosen for network
   /// partitions.
@@ -71,6 +80,12 @@ extension Finding {
       let own = other.violation?.component
     {
       return isListed && component == own
+    }
+    // A finding that only says that a relaxed requirement is not met ends with that requirement.
+    if !other.rule.reports.isEmpty,
+      other.rule.reports.allSatisfy(choice.recommendedOption.gives.contains)
+    {
+      return true
     }
     // A race or a lost write is still a defect after a requirement is relaxed, so the conflict
     // explains it only if `explains` lists its rule or category.

@@ -111,7 +111,7 @@ struct AdviceStage {
         summary: summary, advice: Advice(text: summary), favours: relaxation.favours,
         stance: relaxation.gives == ["on_partition"] ? .refuses : nil,
         gives: relaxation.gives.compactMap(RequirementKind.init),
-        latencyTarget: relaxation.latencyTarget)
+        latencyTarget: relaxation.latencyTarget, keepsRequirements: relaxation.gives.isEmpty)
     }
     if let first = clash.settled { options.insert(options.remove(at: first), at: 0) }
     guard !options.isEmpty else { return nil }
@@ -129,23 +129,41 @@ struct AdviceStage {
       literal: clause.prefix(1).uppercased() + clause.dropFirst() + ".")
   }
 
-  /// Recommends one option to resolve a requirement conflict. The subject's CP or AP decision
-  /// narrows the options, and the spec's priorities choose among the rest. The default is the first
-  /// remaining option.
+  /// Selects one option to resolve a requirement conflict. The data and the subject's CP or AP decision
+  /// narrow the options. Among the rest, the spec's priorities choose, and then an option that keeps every
+  /// requirement. Otherwise the first one is assumed, without a reason.
   private mutating func settled(_ choice: RequirementChoice?, for finding: Finding) -> Finding {
     guard var choice else { return finding }
     let (options, subject) = (choice.options, finding.subject)
     let topic = knowledge.topic(deciding: .partition)?.id
     let stance = stances[subject.path] ?? topic.flatMap { decidedStance(of: subject, topic: $0) }
-    let safe = options.indices.filter { !risksMoney(options[$0], in: subject) }
+    let safe = options.indices.filter { !endangersData(options[$0], in: subject) }
     let fitting = safe.filter { stance == nil || [nil, stance].contains(options[$0].stance) }
     let open = [fitting, safe].first { !$0.isEmpty } ?? [0]
     choice.isNarrowed = open.count < safe.count
-    if choice.reason == nil || open[0] != 0 {
+    if choice.reason.flatMap(Priority.init) == nil || open[0] != 0 {
       let favored = priorities.choose(
         keeping: open.map { [Priority(rawValue: options[$0].favours)].compactMap(\.self) })
-      choice.recommended = open[favored?.index ?? 0]
-      choice.reason = favored?.by.rawValue ?? (choice.isNarrowed ? topic : nil)
+      choice.recommended =
+        favored.map { open[$0.index] } ?? open.first { options[$0].keepsRequirements } ?? open[0]
+      let option = choice.recommendedOption
+      // An operation that must continue is AP only because of that requirement, which is in the conflict.
+      let isDecided =
+        choice.isNarrowed
+        && (subject.record.record("requirements")?.string("on_partition") != "continue"
+          || stance == .refuses
+            && items(of: subject).contains {
+              $0.string("class") != nil || !$0.list("invariants").isEmpty
+            })
+      let reasons = [
+        facts.graph.description.priorities.values.contains { $0.rawValue == option.favours }
+          && choice.isNarrowed ? option.favours : nil,
+        option.keepsRequirements ? RequirementChoice.Reason.keepsRequirements.rawValue : nil,
+        safe.count == 1 && options.count > 1 ? RequirementChoice.Reason.dataClass.rawValue : nil,
+        isDecided ? topic : nil,
+        options.count == 1 ? RequirementChoice.Reason.onlyOption.rawValue : nil,
+      ]
+      choice.reason = favored?.by.rawValue ?? reasons.compactMap(\.self).first
     }
     if let stance = choice.recommendedOption.stance { stances[subject.path] = stance }
     return finding.with([choice.recommendedOption.advice], choice: choice)
@@ -158,13 +176,21 @@ struct AdviceStage {
     return CAPChoice(rawValue: option)
   }
 
-  /// Whether an option could duplicate a payment or lose an acknowledged write of money. Giving up
-  /// exactly-once always counts, because any call could be a payment.
-  private func risksMoney(_ option: RequirementChoice.Option, in subject: Subject) -> Bool {
-    let items = subject.record.records(subject.kind == .store ? "data" : "writes")
+  /// Whether an option could duplicate a payment, lose an acknowledged write of money, or honor a revoked
+  /// identity. Giving up exactly-once always counts, because any call could be a payment.
+  private func endangersData(_ option: RequirementChoice.Option, in subject: Subject) -> Bool {
+    func gives(_ kinds: [RequirementKind], on items: [Expressions.Record], of name: String) -> Bool
+    {
+      option.gives.contains(where: kinds.contains) && items.contains { $0.string("class") == name }
+    }
     return option.gives.contains(.exactlyOnce)
-      || option.gives.contains { [.dataLoss, .consistency].contains($0) }
-        && items.contains { $0.string("class") == "money" }
+      || gives([.dataLoss, .consistency], on: items(of: subject), of: "money")
+      || subject.kind == .operation
+        && gives([.staleness], on: subject.record.records("reads"), of: "identity")
+  }
+
+  private func items(of subject: Subject) -> [Expressions.Record] {
+    subject.record.records(subject.kind == .store ? "data" : "writes")
   }
 }
 
@@ -199,7 +225,7 @@ private struct Site {
     let options = conflict.options.filter { meets($0.when) }.map {
       RequirementChoice.Option(
         summary: bind($0.text), advice: advice($0), favours: $0.favours, stance: $0.stance,
-        gives: $0.gives)
+        gives: $0.gives, keepsRequirements: $0.keepsRequirements)
     }
     guard !options.isEmpty else { return nil }
     return RequirementChoice(

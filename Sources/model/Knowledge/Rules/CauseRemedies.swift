@@ -20,6 +20,8 @@ package struct RemedyOption: Sendable {
   package let stance: CAPChoice?
   /// The requirements that the remedy relaxes.
   package let gives: [RequirementKind]
+  /// Whether the remedy declares, with an empty `gives`, that it relaxes nothing.
+  package let keepsRequirements: Bool
 }
 
 /// The remedies for one root cause of findings. They replace the fix advice of the individual rules
@@ -103,7 +105,7 @@ extension EntryReader {
       favours: priority(entry["favours"], in: environment) ?? "", stance: stance,
       gives: texts(entry["gives"], "gives").compactMap {
         word($0, "requirement", as: RequirementKind.self)
-      })
+      }, keepsRequirements: entry["gives"] != nil && texts(entry["gives"], "gives").isEmpty)
   }
 
   private func strings(_ node: YAMLNode?, _ what: String) -> [String] {

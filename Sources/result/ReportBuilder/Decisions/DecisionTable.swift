@@ -130,8 +130,9 @@ package struct DecisionTable {
   private func decision(_ change: Change) -> String {
     let root = analysis.conflict(explaining: change.finding) ?? change.finding
     guard let option = root.choice?.recommendedOption else { return change.direction.decision }
-    return English.lowercasingFirst(
-      String(Sentences.first(prose.full(option.summary)).trimmingSuffix(".")))
+    return (root.choice?.reason == nil ? "your choice; assumed: " : "")
+      + English.lowercasingFirst(
+        String(Sentences.first(prose.full(option.summary)).trimmingSuffix(".")))
   }
 
   /// The rows for the topics that the user's own decision files define.

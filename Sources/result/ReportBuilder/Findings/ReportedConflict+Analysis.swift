@@ -3,6 +3,7 @@ import Analysis
 import Design
 import Markup
 import ReportModel
+import SystemModel
 import TextFormatting
 
 extension ReportedConflict {
@@ -59,6 +60,7 @@ extension ReportedConflict {
       letter: letter, title: title, reason: reason, subjects: clashes.map(\.subject),
       keys: clash.requirements)
     options = texts
+    justification = Self.justification(clash.settledBy.flatMap(Priority.init)?.rawValue)
   }
 
   private init(
@@ -74,9 +76,9 @@ extension ReportedConflict {
         ? " This affects \(Phrasing.subjects(subjects, limit: 4, style: MarkdownText.code))." : "")
       + (findings[0].assumesClients
         ? " It arises only if there are clients in every region." : "")
-    let isByPriority = choice.options.contains { $0.favours == choice.reason }
+
     self.init(letter: letter, title: title, reason: reason, subjects: subjects, keys: keys)
-    priority = isByPriority ? choice.recommendedOption.favours : nil
+    justification = Self.justification(choice.reason)
     let others = choice.options.indices.filter { $0 != choice.recommended }
     options = ([choice.recommended] + others).map { index in
       let option = choice.options[index]
@@ -87,6 +89,19 @@ extension ReportedConflict {
           ?? Self.cost(relaxing: option.gives.map(\.rawValue)),
         change: namesKeys && index != choice.recommended
           ? ResolutionText.change(for: findings[0].resolution(of: option)) : nil)
+    }
+  }
+
+  private static func justification(_ reason: String?) -> String? {
+    reason.map { reason in
+      switch RequirementChoice.Reason(rawValue: reason) {
+      case .keepsRequirements: "The first option keeps every requirement."
+      case .onlyOption: "dsdesign knows no other option."
+      case nil where Priority(rawValue: reason) != nil:
+        "The recommendation follows your `priorities` (\(reason))."
+      case .dataClass: "The class of the data rules out the others."
+      case nil: "The first option follows from what the data needs in a partition."
+      }
     }
   }
 

@@ -42,7 +42,11 @@ package struct PlanText {
     let direction = report.analysis.direction(of: step.first, patch: step.edits)
     let subject = Phrasing.subjects(step.subjectsAtFault, limit: 3, style: MarkdownText.code)
     let action =
-      step.first.choice.map { Prose(report.analysis).full($0.recommendedOption.summary) }
+      step.first.choice.map { choice in
+        choice.reason == nil
+          ? "Choose which requirement to relax"
+          : Prose(report.analysis).full(choice.recommendedOption.summary)
+      }
       ?? (isConcrete ? nil : direction).map {
         step.first.subject.kind == .system ? $0.decision : "For \(subject), \($0.decision)"
       } ?? step.briefFix
@@ -170,7 +174,7 @@ package struct PlanText {
       let patches = plan.steps[index].patches
       let option = patches.filter(\.isChoice).flatMap(\.fix.edits)
       let edits =
-        option.isEmpty ? "" : " For the recommended option, write \(ResolutionText.list(option))."
+        option.isEmpty ? "" : " For the first option, write \(ResolutionText.list(option))."
       let choice = step.choice.map { _ in "needs your decision.\(edits)" }
 
       let state =

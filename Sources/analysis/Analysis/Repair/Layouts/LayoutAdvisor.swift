@@ -67,7 +67,8 @@ struct LayoutAdvisor {
         let options = options.map {
           RequirementChoice.Option(
             summary: finding.text($0.summary), advice: advice($0.step),
-            favours: $0.favours.rawValue, stance: nil, gives: $0.gives)
+            favours: $0.favours.rawValue, stance: nil, gives: $0.gives,
+            keepsRequirements: $0.gives.isEmpty)
         }
         return (
           [],
