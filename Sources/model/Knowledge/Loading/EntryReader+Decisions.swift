@@ -89,6 +89,7 @@ extension EntryReader {
         "premise", "rules", "decide", "table", "covers", "provides",
         "parameters", "alternative", "test", "reference", "implemented_by",
         "rewrite", "page", "phrase", "problem", "build", "caveats", "confirm", "fixes", "change",
+        "decisive",
       ],
       required: ["title", "summary"])
     let excluded = arguments(fields["excluded"], environment, strength: .strong)
@@ -129,18 +130,34 @@ extension EntryReader {
       texts(node, key).compactMap { text($0, key) }
     }
     func lines(_ key: String) -> [Recipe.Line] {
-      texts(fields[key], key).compactMap { node in
+      texts(fields[key], key).compactMap { node -> Recipe.Line? in
         guard node.pairs != nil else {
           return text(node, key).map { Recipe.Line(conditions: [], text: $0) }
         }
+        let hasDetail = node.pairs?.contains { text($0.key, "a key") == "detail" } == true
         let line = self.fields(
-          node, of: "a line", known: ["if", "say", "checklist"], required: ["say"])
-        return text(line["say"], "say").map {
-          Recipe.Line(
-            conditions: words(line["if"], "if"), text: $0,
-            checklist: words(line["checklist"], "checklist"))
-        }
+          node, of: "a line", known: ["if", "say", "detail", "checklist"],
+          required: hasDetail ? [] : ["say"])
+        let (start, detail) = (text(line["say"], "say"), text(line["detail"], "detail"))
+        return start == nil && detail == nil
+          ? nil
+          : Recipe.Line(
+            conditions: words(line["if"], "if"),
+            text: [start, detail].compactMap(\.self).joined(separator: " "),
+            checklist: words(line["checklist"], "checklist"), detail: detail)
       }
+    }
+    func decisiveCase(_ node: YAMLNode) -> Recipe.DecisiveCase? {
+      let required = ["harm", "rules_out", "do", "price"]
+      let entry = self.fields(
+        node, of: "a decisive case", known: ["if", "because"] + required, required: required)
+      guard let harm = word(entry["harm"], "harm", as: AvoidedHarm.self),
+        let ruledOut = text(entry["rules_out"], "rules_out"), let advice = text(entry["do"], "do"),
+        let price = text(entry["price"], "price")
+      else { return nil }
+      return .init(
+        conditions: words(entry["if"], "if"), harm: harm, reason: text(entry["because"], "because"),
+        ruledOut: ruledOut, advice: advice, price: price)
     }
     let page = text(fields["page"], "page")
     if let page, let node = fields["page"] { pagesUsed.append((page, node)) }
@@ -158,7 +175,8 @@ extension EntryReader {
       parameters: lines("parameters"), alternative: lines("alternative"),
       test: lines("test"),
       reference: fields["reference"].map(offering),
-      implementedBy: words(fields["implemented_by"], "implemented_by"))
+      implementedBy: words(fields["implemented_by"], "implemented_by"),
+      decisive: list(fields["decisive"], "decisive").compactMap(decisiveCase))
   }
 
   private func move(_ node: YAMLNode, in environment: Environment) -> MigrationPath? {

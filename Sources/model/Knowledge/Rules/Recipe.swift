@@ -29,6 +29,8 @@ package struct Recipe: Sendable {
     package let text: String
     /// The IDs of the checklist items that the line answers.
     package var checklist: [String] = []
+    /// The end of `text`, or all of it, which the default report omits.
+    package var detail: String?
   }
 
   /// Keys to set on the subject, unless the spec has them. The key `*` stands for every entry.
@@ -76,6 +78,8 @@ package struct Recipe: Sendable {
   /// The IDs of the archetypes that implement a replication option, or of the outlines that
   /// implement a pattern.
   package var implementedBy: [String] = []
+  /// The cases in which the option decides the design.
+  package var decisive: [DecisiveCase] = []
 
   package var lines: [Line] {
     problem + build + caveats + confirm + change + premise + rules + decide + parameters
