@@ -85,9 +85,19 @@ extension Approach {
       return decision
     }
     let isMerged = all.contains(where: \.option.isMerging)
-    self.init(
-      decisions: all.sorted { $0.rank(isMerged: isMerged) < $1.rank(isMerged: isMerged) },
-      operations: operations)
+    let decisions = all.sorted { $0.rank(isMerged: isMerged) < $1.rank(isMerged: isMerged) }
+    let patterns = (proposal?.choices ?? []).flatMap(\.facts).map { fact in
+      var fact = fact
+      if HotKeys.splitOptions.contains(fact.option) {
+        fact.split = proposal?.candidate?.sketch.splits[fact.subject]
+      }
+      return fact
+    }
+    // A decision that an outline implements has the outline's facts.
+    let facts = (decisions.flatMap(\.facts) + patterns).groups { [$0.subject, $0.reason] }.map {
+      $0[0]
+    }
+    self.init(decisions: decisions, operations: operations, facts: facts.ranked)
   }
 
   /// The index of the option that a decision's subject uses; `nil` if the option is unknown, ruled
@@ -172,7 +182,7 @@ extension Approach {
     let (first, recipe) = (uses[0], uses[0].option.recipe)
     let aspect = aspects[first.topic.id] ?? .transactions
     let figures = ApproachFigures(analysis, proposal: proposal)
-    let detailed = uses.prefix(detailLimit).map {
+    var detailed = uses.prefix(detailLimit).map {
       RecipeTexts(figures.of($0.subject, isSubstituted: $0.isSubstituted), subject: $0.subject.name)
     }
     func description(_ use: Use) -> StoreDescription? {
@@ -180,10 +190,10 @@ extension Approach {
       return analysis.facts.graph.store(use.subject.name).map { StoreDescription($0, in: analysis) }
     }
     func lines(_ lines: [Recipe.Line], isBrief: Bool = false) -> [String] {
-      let texts = zip(uses, detailed).map { use, texts in
-        var texts = texts
+      let texts = detailed.indices.map { index in
+        let use = uses[index]
         let described = isBrief ? description(use)?.sentences ?? [] : []
-        return (subject: code(use.subject.name), lines: described + texts.fill(lines))
+        return (subject: code(use.subject.name), lines: described + detailed[index].fill(lines))
       }
       // Subjects with the same configuration are described once.
       let distinct = texts.groups { text in text.lines.map { $0.replacing(text.subject, with: "") }
@@ -203,15 +213,27 @@ extension Approach {
     let reasons =
       first.arguments.map { Reason.argument(bound($0.why)) }
       + met.map { .requirement($0.kind, text: $0.text) }
+    let facts = detailed.indices.flatMap { index in
+      (uses[index].outline?.facts
+        ?? detailed[index].decidingFacts(of: first.option, in: first.topic)).map { fact in
+          var fact = fact
+          (fact.topic, fact.option) = (first.topic.id, first.option.id)
+          return fact
+        }
+    }
+    let (parameters, steps) = (
+      first.outline?.parameters ?? lines(recipe.parameters, isBrief: true), lines(recipe.build)
+    )
     return Decision(
       aspect: aspect, topic: first.topic, option: first.option, subjects: uses.map(\.subject.name),
       phrase: (first.isSubstituted ? nil : description(first)?.phrase) ?? recipe.phrase,
       isToImplement: first.outline != nil, summary: bound(first.option.summary),
       reasons: reasons.isEmpty ? [.simplest] : reasons,
-      parameters: first.outline?.parameters ?? lines(recipe.parameters, isBrief: true),
-      alternative: lines(recipe.alternative).first, steps: lines(recipe.build),
+      parameters: parameters,
+      alternative: lines(recipe.alternative).first, steps: steps,
       test: lines(recipe.test).first, costs: first.option.costs.map(bound),
-      revisit: first.option.revisit.map(bound))
+      revisit: first.option.revisit.map(bound), facts: facts,
+      abridged: Dictionary(detailed.flatMap(\.abridged).map { ($0, $1) }) { $1 })
   }
 }
 

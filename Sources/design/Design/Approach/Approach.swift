@@ -33,6 +33,10 @@ package struct Approach: Sendable {
     package let costs: [BoundText]
     /// The conditions under which to reconsider the decision.
     package let revisit: [BoundText]
+    /// Why a simpler option would not do; empty for a default.
+    package let facts: [DecidingFact]
+    /// For each line that has a detail, the part that the default report prints.
+    package let abridged: [String: String]
   }
 
   package enum Reason: Sendable {
@@ -47,6 +51,8 @@ package struct Approach: Sendable {
   /// The decisions, most significant first.
   package let decisions: [Decision]
   package let operations: [OperationBehavior]
+  /// What rules out simpler options, here and in a proposal's patterns, worst consequence first.
+  package let facts: [DecidingFact]
 
   package func decisions(on aspect: DesignTopic) -> [Decision] {
     decisions.filter { $0.aspect == aspect }

@@ -6,9 +6,9 @@ import TextFormatting
 
 /// Computes the values for the placeholders in a decision's texts, from the analyzed spec.
 struct ApproachFigures {
-  private let analysis: Analysis
-  private let proposal: TargetDesign?
-  private var graph: Graph { analysis.facts.graph }
+  let analysis: Analysis
+  let proposal: TargetDesign?
+  var graph: Graph { analysis.facts.graph }
 
   /// Describes the process pause that a timeout must outlast, for a spec that declares no pause.
   private static let usualPause = "a restart or a long garbage collection"
@@ -26,16 +26,18 @@ struct ApproachFigures {
       switch subject.kind {
       case .store:
         graph.store(subject.name).map {
-          replication(of: $0).merging(["substituted": isSubstituted ? "" : nil]) { $1 }
+          replication(of: $0).merging(needs(of: $0)) { $1 }.merging([
+            "substituted": isSubstituted ? "" : nil
+          ]) { $1 }
         }
       case .data:
         graph.item(subject.name).map {
           [
             "tombstones": timeText(Convergence.tombstoneLifetime(in: graph)),
             "fields": proposal != nil && $0.value.type?.value == .map ? "" : nil,
-            "grows": $0.onlyGrows ? "" : nil,
+            "grows": $0.onlyGrows ? "" : nil, "classed": $0.value.dataClass.map { _ in "" },
             "hybrid": $0.value.timestamps?.value == .hybrid ? "" : nil,
-          ].merging(overspend(of: $0)) { $1 }
+          ].merging(overspend(of: $0)) { $1 }.merging(revocation(of: $0)) { $1 }
         }
       case .operation: graph.operation(subject.name).map(order)
       case .coordination: graph.lock(subject.name).map(lease)
@@ -73,14 +75,10 @@ struct ApproachFigures {
   /// The values for the texts that `StoreDescription` does not supply: the alternative, and the reasons
   /// and instructions for a store that the design adds.
   private func replication(of store: StoreNode) -> Figures {
-    let regions = store.nodes.regions
-    let trips = regions.flatMap { one in
-      regions.map { graph.distances.expected(Place(region: one), Place(region: $0)).milliseconds }
-    }
     let standbys = store.nodes.voters.count - 1
     let awaited = Access(store).write.quorum.answers - 1
     return [
-      "farthest": regions.count > 1 ? trips.max().map { latencyText($0 / 1000) } : nil,
+      "farthest": farthest(in: store.nodes.regions).map { latencyText($0 / 1000) },
       "new": proposal?.isVendorFree == true ? "" : nil,
       "timeout": store.value.failover?.value.timeout.map { timeText($0.value.inSeconds) },
       "pause": outlasted(by: store.failoverTimeout?.inSeconds).map { "a pause of \($0)" }

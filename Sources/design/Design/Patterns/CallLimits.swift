@@ -14,6 +14,8 @@ enum CallLimits {
   /// The fraction of a callee's quota that is always available for draining a burst, however much
   /// the other callers need.
   private static let leastShare = 0.1
+  /// The ratio of two deadlines from which the work with the later one counts as bulk work.
+  private static let patience = 10.0
 
   static let timeout: Rewrite = { name, sketch, workload in
     guard let operation = workload.graph.operation(name), operation.value.callTimeout == nil else {
@@ -49,11 +51,27 @@ enum CallLimits {
       figures["quota"] = rateText(quota)
       figures["requests"] = codes(callers.filter(\.isRequest).map(\.name))
       figures["background"] = codes(callers.filter { !$0.isRequest }.map(\.name))
+      figures.merge(priorities(among: callers)) { $1 }
+      let copiers = callers.filter { !$0.consumes.isEmpty }
+      figures["copiers"] = rate > quota ? codes(copiers.map(\.name)) : nil
       figures.merge(burst(among: callers, of: callee, quota: quota, workload)) { $1 }
     }
     figures["substitute"] = codes(
       workload.graph.services.filter { $0.value.standsInFor?.value.text == name }.map(\.name))
     return figures
+  }
+
+  /// The callers with the shortest deadline, and those that have far longer and could use up the quota.
+  private static func priorities(among callers: [OperationNode]) -> Figures {
+    func deadline(_ caller: OperationNode) -> Double? {
+      caller.plan.requirements.deadline?.value.inSeconds
+    }
+    guard let shortest = callers.compactMap(deadline).min() else { return [:] }
+    let bulk = callers.filter { deadline($0) ?? 0 >= patience * shortest }
+    return [
+      "urgent": codes(callers.filter { deadline($0) == shortest }.map(\.name)),
+      "deadline": timeText(shortest), "bulk": codes(bulk.map(\.name)),
+    ]
   }
 
   /// The numbers for the advice on draining the largest burst. The burst uses the part of the

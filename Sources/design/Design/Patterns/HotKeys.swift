@@ -25,6 +25,8 @@ enum HotKeys {
     let parts = min(whole(rounded(2 * utilization, .up)), mostParts)
     sketch.data[name]["hottest_key"] =
       "\(countText(max(rounded(100 * share / Double(parts), .up), 0.0001)))%"
+    sketch.splits[name] = .init(
+      perSecond: budget.demand.low, hold: 1 / budget.limit.low, rows: parts)
     return figures(of: budget).merging([
       "parts": countText(Double(parts)),
       "each": rateText(rounded(budget.demand.low / Double(parts))),

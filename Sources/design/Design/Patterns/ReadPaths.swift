@@ -152,6 +152,10 @@ enum ReadPaths {
     return [
       "regions": codes(unique(remote)), "distant": codes(unique(distant)),
       "primary": code(first.regions[0]),
+      "continuing": operation.plan.requirements.onPartition?.value == .continue ? "" : nil,
+      "hurried": operation.plan.requirements.latency?.value.entries.contains {
+        $0.duration.value.inSeconds < 2 * (trip ?? 0)
+      } == true ? "" : nil,
       "bound": operation.stalenessBound.flatMap {
         lags && $0 < Duration.endless.inSeconds
           && operation.plan.requirements.onPartition?.value != .continue ? timeText($0) : nil

@@ -6,6 +6,7 @@ enum Rewrites {
     "correct-size": Assumptions.correctedSize,
     "conditional-transitions": Transitions.rewrite,
     "unguarded": Transitions.unguarded,
+    "unreached-states": Transitions.unreached,
     "unguarded-claim": Transitions.unguardedClaim,
     "unconstrained": Invariants.guardWrites,
     "offline": OfflineWork.rewrite,

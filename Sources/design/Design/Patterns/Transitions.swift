@@ -1,5 +1,6 @@
 import SystemGraph
 import SystemModel
+import TextFormatting
 import YAMLDocument
 
 /// Makes every state transition of an item conditional on its current state.
@@ -27,6 +28,31 @@ enum Transitions {
       }
     }
     return [:]
+  }
+
+  /// Finds the states to which no operation moves a row, if every write names its state.
+  static let unreached: Rewrite = { name, _, workload in
+    guard let item = workload.graph.item(name), let lifecycle = item.value.states?.value else {
+      return nil
+    }
+    let writes = item.writers.flatMap { $0.plan.steps + $0.plan.errorSteps }.flatMap(\.writes)
+      .filter { $0.item === item }
+    guard
+      writes.allSatisfy({ $0.newState != nil || [.append, .delete].contains($0.update.value) }),
+      item.value.expiresAfter == nil
+    else { return nil }
+    let open = lifecycle.states.indices.dropFirst().filter { state in
+      !writes.contains { $0.newState == lifecycle.states[state] }
+    }
+    let sources = lifecycle.states.indices.filter {
+      !open.contains($0) && lifecycle.successors[$0].contains(where: open.contains)
+    }
+    return sources.isEmpty
+      ? nil
+      : [
+        "states": codes(open.map { lifecycle.states[$0] }),
+        "sources": codes(sources.map { lifecycle.states[$0] }),
+      ]
   }
 
   /// Limits an option to operations with an unguarded read-modify-write. It makes no edits itself.

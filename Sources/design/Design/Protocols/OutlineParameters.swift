@@ -170,6 +170,7 @@ struct OutlineParameters {
       "events": codes(operation.publishes.map(\.event)),
       "tracked": codes(rows.filter { $0.value.states != nil }.map(\.name)),
       "totals": codes(operation.reads.filter { !$0.value.derivedFrom.isEmpty }.map(\.name)),
+      "origins": codes(unique(operation.reads.flatMap { $0.value.derivedFrom.values })),
       "replaces": flag(
         rows.contains { !operation.appends(to: $0) && !operation.changesAmount(of: $0) }),
       "reserved": codes(limited.map(\.name)), "unreserved": flag(limited.isEmpty),

@@ -23,6 +23,10 @@ extension TargetDesign {
     var summary: String?
     /// The difficulty that the choice addresses, as a sentence.
     package var problem: String?
+    /// Why a simpler option would not do. Those of the approach's topics are in its decisions.
+    package internal(set) var facts: [DecidingFact] = []
+    /// For each line that has a detail, the part that the default report prints.
+    package var abridged: [String: String] = [:]
     /// The instructions on what to build. If the choice is a fix, `fix` holds the text instead.
     package var recipe: [String] = []
     /// The option's configuration, as sentences for the description of the approach.
@@ -82,6 +86,8 @@ extension TargetDesign.Choice {
         premise: texts.fill(recipe.premise), rules: texts.fill(recipe.rules),
         decisions: texts.fill(recipe.decide))
     }
+    if Approach.aspect(of: topic) == nil { self.facts = texts.decidingFacts(of: option, in: topic) }
+    abridged = texts.abridged
     // Report missing values only for built-in topics, since `$` in a user's text may be literal.
     if !topic.isCustom {
       errors = texts.missing.map {

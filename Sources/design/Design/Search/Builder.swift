@@ -122,7 +122,7 @@ final class Builder: Sendable {
       choice.operations += next.operations.names[sketch.operations.names.count...]
       // Do not report a problem for an operation that the design itself added.
       if subject.kind == .operation, input.spec.operations[subject.name] == nil {
-        choice.problem = nil
+        (choice.problem, choice.facts) = (nil, [])
       }
       next.choices.append(choice)
       sketch = next
