@@ -120,15 +120,20 @@ options:
     build: &backups
       - checklist: restore-drill
         if: continuous
-        say: Keep point-in-time backups in a separate account, alert if one fails, and test a restore.
+        say: Keep point-in-time backups in a separate account, and test a restore.
+        detail: Alert if a backup fails.
       - checklist: restore-drill
         if: snapshots
-        say: Take a daily backup into a separate account, alert if one fails, and test a restore.
+        say: Take a daily backup into a separate account, and test a restore.
+        detail: Alert if a backup fails.
       - if: objects
-        say: >-
-          Turn on versioning, copy the objects to a separate account, and test a restore. In both places, expire the
-          versions of a deleted object after 30 days, or sooner if the data must be erased sooner.
-      - {checklist: restore-drill, if: site, say: Store the backups in $site.}
+        say: Turn on versioning, copy the objects to a separate account, and test a restore.
+        detail: >-
+          In both places, expire the versions of a deleted object after 30 days, or sooner if the data must be erased
+          sooner.
+      - checklist: restore-drill
+        if: site
+        detail: Store the backups in $site.
       - {checklist: restore-drill, if: local, say: Keep every backup in the region of its data.}
     summary: >-
       {store.name} is backed up regularly. The backups are stored at the same site and are accessible with the same

@@ -379,6 +379,13 @@ options:
     moves: *beside-the-old-stamp
   version-vector:
     title: Version vectors
+    decisive:
+      - if: causal
+        harm: violation
+        because: $subject must never show a write before its cause.
+        rules_out: timestamps alone
+        do: deliver writes in causal order, with version vectors
+        price: each client must stay with one replica
     edits: {ordering_by: vector}
     rewrite: causal-order
     phrase: version vectors

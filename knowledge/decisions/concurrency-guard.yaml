@@ -120,7 +120,8 @@ options:
     title: Database constraint
     rewrite: unguarded-claim
     edits: {guard: constraint}
-    build: ["Enforce the invariant with a constraint, and handle its violation."]
+    build:
+      - detail: Enforce the invariant with a constraint, and handle its violation.
     summary: >-
       {names(keepers)} {pick(keepers, 'rejects', 'reject')} any write that violates the invariant, using a check
       constraint, a unique index, an exclusion constraint or a key that can be created only once.

@@ -211,18 +211,33 @@ options:
     learn: [conflict-free-data]
   last-writer-wins-hlc:
     title: Last write wins
+    decisive:
+      - if: [deleters, updaters]
+        harm: violation
+        because: A later write by $updaters at another replica would restore a row that $deleters deleted.
+        rules_out: plain last write wins
+        do: let a delete win over every later write
+        price: a deleted key can never be used again
     phrase: last write wins
     page: last-writer-wins
     parameters:
       - {if: fields, say: "Each field has its own timestamp, so changes to different fields are all kept."}
       - {if: hybrid, say: "The timestamps come from a hybrid logical clock (HLC), so a write beats every write that it has seen."}
+      - if: deleters
+        say: A delete wins regardless of its timestamp.
     alternative: ["A multi-value register keeps both values, but every reader must then merge them."]
     build:
       - checklist: clocks-drift
         say: >-
           Stamp each write to $subject with a hybrid logical clock and the replica's ID, and keep the value with the
           higher stamp.
-    test: *converges
+      - if: [deleters, updaters]
+        say: >-
+          Make $deleters final (remove wins). It writes a tombstone, which no write replaces. Keep that for $tombstones,
+          and never reuse a key.
+    test:
+      - {if: deleters, say: "a row that is deleted on one side of a partition, and then written on the other, stays deleted"}
+      - two replicas that get the same writes in a different order, some of them twice, hold the same data
     edits: {conflict: last-writer-wins, timestamps: hybrid}
     summary: >-
       If {data.name} is written concurrently, the value with the higher timestamp is kept and the other is discarded.
@@ -294,6 +309,12 @@ options:
         back: Go back to the previous conflict resolution. The log contains the discarded values.
   pn-counter:
     title: PN-counter (CRDT)
+    decisive:
+      - harm: violation
+        because: Several replicas change $subject at once, and each change must count.
+        rules_out: last write wins
+        do: count $subject with a PN-counter
+        price: each replica keeps counts for all the others
     parameters: [{if: grows, say: "$subject only grows, so the increments alone, a G-Counter, are enough."}]
     phrase: a PN-counter
     page: crdt-counters
@@ -359,6 +380,12 @@ options:
         back: While both representations are still written, switch readers back to the old one.
   bounded-counter:
     title: Bounded counter (escrow)
+    decisive:
+      - harm: violation
+        because: Several locations spend $subject without waiting for each other, and must not exceed its bound.
+        rules_out: a plain merged counter
+        do: give each location a share of $subject (escrow)
+        price: one location can run out while another has some left
     phrase: escrow
     page: crdt-counters
     alternative: ["One leader for the whole amount wastes none of it, but a remote request waits for that leader, and fails in a partition."]
@@ -469,6 +496,12 @@ options:
     simpler: single-leader
   or-set:
     title: Observed-remove set (OR-Set)
+    decisive:
+      - harm: violation
+        because: Several replicas change $subject at once, and each change must count.
+        rules_out: last write wins
+        do: merge $subject as an OR-Set
+        price: removals leave tombstones
     phrase: an OR-Set
     rewrite: convergence
     page: crdt-sets
@@ -542,6 +575,12 @@ options:
         back: While both representations are still written, switch readers back to the old one.
   or-map:
     title: Observed-remove map
+    decisive:
+      - harm: violation
+        because: Several replicas change $subject at once, and each change must count.
+        rules_out: last write wins
+        do: merge $subject field by field, as an observed-remove map
+        price: each field carries a version vector
     phrase: an observed-remove map
     page: crdt
     alternative: *overwrites
@@ -603,6 +642,13 @@ options:
         back: While both representations are still written, switch readers back to the old one.
   mv-register:
     title: Multi-value register (siblings)
+    decisive:
+      - if: classed
+        harm: violation
+        because: Several replicas change $subject at once, and each change must count.
+        rules_out: last write wins
+        do: keep concurrent values of $subject in a multi-value register
+        price: every reader must merge them
     phrase: a multi-value register
     page: crdt
     alternative: *overwrites
@@ -673,6 +719,12 @@ options:
     learn: [conflict-free-data]
   text-crdt:
     title: Sequence CRDT
+    decisive:
+      - harm: violation
+        because: Several replicas change $subject at once, and each change must count.
+        rules_out: last write wins
+        do: merge the edits of $subject with a sequence CRDT
+        price: the history of the edits is kept
     phrase: a sequence CRDT
     page: crdt-sequences
     alternative: ["Operational transformation needs less metadata, but one server must order all edits."]
@@ -729,6 +781,12 @@ options:
         back: While both representations are still written, switch readers back to the old one.
   tree-move:
     title: Tree CRDT with a move log
+    decisive:
+      - harm: violation
+        because: Several replicas change $subject at once, and each change must count.
+        rules_out: last write wins
+        do: merge $subject as a tree CRDT
+        price: a log of the moves is kept
     phrase: a tree CRDT
     page: crdt
     alternative: *overwrites
@@ -773,6 +831,12 @@ options:
     learn: [conflict-free-data]
   application-merge:
     title: Application-level merge
+    decisive:
+      - harm: violation
+        because: Several replicas change $subject at once, and each change must count.
+        rules_out: last write wins
+        do: merge concurrent values of $subject in the application
+        price: every reader must handle several values
     phrase: a merge in the application
     page: crdt
     alternative: *overwrites

@@ -163,7 +163,10 @@ options:
   park-the-key:
     title: Per-key parking (ordered dead-lettering)
     edits: {consumes: {"*": {dead_letter: true}}}
-    build: [{checklist: poison-message, say: "Move an event that keeps failing to a dead-letter queue, and raise an alert. Pause later events for the same entity only if they depend on the failed one."}]
+    build:
+      - checklist: poison-message
+        say: Move an event that keeps failing to a dead-letter queue, and raise an alert.
+        detail: Pause later events for the same entity only if they depend on the failed one.
     summary: >-
       The failing message and all later messages with the same key are dead-lettered in order. Other keys continue to be
       processed.

@@ -8,15 +8,21 @@
   options:
     limited-calls:
       title: Call limits
+      decisive:
+        - if: [urgent, bulk]
+          harm: overload
+          because: $bulk can take the whole quota of $subject, while $urgent must finish in $deadline.
+          rules_out: one shared token bucket
+          do: reserve a part of the $subject quota for $urgent
+          price: $bulk takes longer
       test: [a callee that stops responding delays no other request]
       summary: The calls have their own pool, and stay within the callee's limits.
       rewrite: call-limits
       page: lanes
       build:
         - if: concurrent
-          say: >-
-            At peak, about $concurrent calls to $subject are in progress: $rate × about $mean. Give them a pool of their
-            own, so that a slow $subject cannot block other work.
+          say: "Give the calls to $subject a pool of about $concurrent: $rate × about $mean."
+          detail: A slow $subject then cannot block other work.
         - checklist: [retry-storm, metastable-failure, overload]
           if: quota
           say: Keep $callers below the quota of $quota at $subject, with a token bucket that all instances share.
@@ -40,6 +46,12 @@
           say: >-
             Use $substitute only for work that $subject has rejected or never received, unless a duplicate is harmless.
             After a timeout, both could do the work. Store which provider has each call.
+        - if: [urgent, bulk]
+          say: Give $urgent a queue, workers and a share of that quota of its own, and $bulk only the rest.
+        - if: copiers
+          say: >-
+            If $subject needs only the latest value, merge the pending changes of each row into one call of $copiers
+            (coalescing). The results above do not count that saving.
 
 - topic: call-timeouts
   for: operation
@@ -54,7 +66,8 @@
       build:
         - checklist: node-slow
           say: Time out calls to $callees after $timeout.
-        - {if: unknown, say: "That is a usual default, because the spec gives no `latency` for $unknown."}
+        - if: unknown
+          detail: That is a usual default, because the spec gives no `latency` for $unknown.
 
 - topic: repeated-requests
   for: operation
@@ -109,4 +122,6 @@
           strength: moderate
           why: A client that gets no response sends the request again.
       edits: {idempotency_key: request-id}
-      build: [{checklist: message-duplicated, say: "Store the client's request ID with the write, under a unique key, and return the first result for a repeat."}]
+      build:
+        - checklist: message-duplicated
+          say: Store the client's request ID with the write, under a unique key, and return the first result for a repeat.

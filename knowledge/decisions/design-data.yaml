@@ -102,6 +102,11 @@
   options:
     offline:
       title: Offline operation
+      decisive:
+        - harm: partition
+          rules_out: a central database alone
+          do: run $subject on a local copy that syncs later
+          price: an unsent change is lost with its device or site
       test: [every change that was made offline arrives exactly once after the connection returns]
       phrase: offline operation
       summary: The operation works on a local copy, and a local outbox sends its changes after a reconnection.
@@ -126,26 +131,29 @@
         - checklist: message-lost
           if: syncs
           say: >-
-            Commit each change with an entry in a local outbox. Each device or site has one outbox and one sequence counter.
-            Send the entries in batches, in that order. Tag each entry with its origin and its sequence number.
-            Keep each one until it is acknowledged. The receiver applies entries strictly in sequence, and stores the
-            sequence number in the same transaction. If it rejects an entry, it still advances the number and notifies the
-            sender, so that later entries are not blocked.
+            Commit each change with a numbered entry in a local outbox, and keep that until it is acknowledged. The
+            receiver applies the entries in sequence, and stores the number in the same transaction.
+          detail: >-
+            Each device or site has one outbox and one counter, and sends its entries in batches, tagged with their
+            origin. If the receiver rejects an entry, it still advances the number and notifies the sender, so that
+            later entries are not blocked.
         - checklist: overload
           if: [backlog, drain]
-          say: >-
-            An outage of $outage leaves a backlog of up to $backlog changes. If the receiver takes $intake, it drains in $drain,
-            and its data is out of date until then. Store the time of each change, so that readers can show its age.
+          say: An outage of $outage leaves a backlog of up to $backlog changes, which drain in $drain at $intake.
+          detail: The receiver is out of date until then. Store the time of each change, so that readers can show its age.
         - {if: connected, say: "Clients in $connected use the server's copy directly, with the same merge rule and change log."}
         - if: pulls
           say: >-
-            Download from a change log that the server numbers in commit order. Save the number of the last change (the
-            cursor) in the transaction that merges each batch. Do not overwrite unsent local changes. A push message is only
-            a hint to download.
+            Download from a change log that the server numbers in commit order, and do not overwrite unsent local
+            changes.
+          detail: >-
+            Save the number of the last change (the cursor) in the transaction that merges each batch. A push message is
+            only a hint to download.
         - if: pulls
-          say: >-
-            Record each delete as a tombstone, and keep the tombstones and the log for $tombstones, which outlasts the longest outage.
-            A device or site that has been away for longer must download everything again before it uploads.
+          say: Record each delete as a tombstone, and keep those and the log for $tombstones.
+          detail: >-
+            That outlasts the longest outage. A device or site that has been away for longer must download everything
+            again before it uploads.
         - checklist: network-splits
           if: shares
           say: Give each location a share of $shares, and refill it while the location is connected. A location rejects requests when its share runs out.
@@ -163,6 +171,11 @@
   options:
     read-through:
       title: Read-through copy
+      decisive:
+        - harm: overload
+          rules_out: a call for each request
+          do: serve $subject from a read-through copy
+          price: its data can be $lifetime old
       test: [concurrent requests for a missing entry cause one call]
       phrase: a read-through copy
       summary: The operation calls only if its copy is missing or too old.
@@ -208,6 +221,11 @@
           why: Short-lived counters can live in a memory store, which takes far more writes of one key.
     buffered-counter:
       title: Buffered counters
+      decisive:
+        - harm: overload
+          rules_out: a write for each request
+          do: count $items in memory, and flush in batches
+          price: a crash loses up to $interval of counts
       test: [the total is right after a graceful restart under load]
       phrase: buffered counters
       summary: Each process sums its increments in memory, and flushes them in one transaction.
@@ -248,13 +266,21 @@
       edits: {batch: {size: 1000, wait: 1s}}
       page: buffered-counters
       build:
-        - >-
-          Take up to 1,000 events or 1 s at a time, sum them by key, and add the sums in one transaction, in key order.
-          Store the batch's position with the sums, so that a replay adds nothing, and acknowledge after the commit. If the
-          store has no transactions, keep each consumer's own totals and position in one row for each key instead.
+        - say: >-
+            Take up to 1,000 events or 1 s at a time, sum them by key, and add the sums in one transaction, in key
+            order. Store the batch's position with the sums, so that a replay adds nothing, and acknowledge after the
+            commit.
+          detail: >-
+            If the store has no transactions, keep each consumer's own totals and position in one row for each key
+            instead.
     
     group-commit:
       title: Group commit
+      decisive:
+        - harm: overload
+          rules_out: a commit for each request
+          do: commit the requests of $subject in groups
+          price: each waits up to $wait for its group
       test: ["one key takes the peak load, and each request gets its own result"]
       phrase: group commit
       summary: One writer for each key applies the waiting requests in one transaction.
@@ -288,6 +314,11 @@
   options:
     slotted-counter:
       title: Slotted counters
+      decisive:
+        - harm: overload
+          rules_out: a single row
+          do: split each busy counter of $subject into $parts rows
+          price: a total must read all of those rows
       test: [the sum of the rows equals the number of concurrent increments]
       phrase: slotted counters
       summary: The busiest counters are spread over several rows, which readers sum.
@@ -303,6 +334,11 @@
           say: Give each busy counter of $subject $parts rows, so that each gets $each. Increment one at random, and sum them to read.
     divided-quantity:
       title: Shares of a quantity
+      decisive:
+        - harm: overload
+          rules_out: a single row
+          do: divide $subject among $parts rows
+          price: the last units take several attempts
       test: ["concurrent requests for the last units never exceed the bound, and leave none unused"]
       phrase: a quantity divided into shares
       summary: The busiest amounts are divided among several rows, each of which keeps its own bound.
@@ -379,6 +415,11 @@
       supported: [{if: operation.peak_rate < 10000.0, strength: strong, why: One database takes this rate.}]
     log-first:
       title: Batch loading from a log
+      decisive:
+        - harm: overload
+          rules_out: a transaction for each event
+          do: append the events of $subject to a log, and load them in batches
+          price: reads lag behind the log
       test: ["the store can be down for a minute, and then catches up without a duplicate"]
       phrase: batch loading from a log
       summary: Requests append to a partitioned log, and a consumer loads the store in batches.
@@ -391,15 +432,18 @@
           **Append** the events to the log, and respond once its replicas have them. Do not write $items in the request.
         - checklist: hot-key
           if: key
-          say: Partition by $key. Add a random suffix for a key that outgrows one partition.
+          say: Partition by $key.
+          detail: Add a random suffix for a key that outgrows one partition.
         - "**Load** with $loader, in batches of up to $size events or $wait. Acknowledge the batch after the insert."
         - checklist: message-duplicated
           if: id
-          say: >-
-            **Deduplicate** by $id before each insert, within the batch and against the stored rows. This covers both a
-            sender's retry and a replay of the log. Each partition has one loader, so two cannot race.
+          say: "**Deduplicate** by $id before each insert, within the batch and against the stored rows."
+          detail: >-
+            This covers both a sender's retry and a replay of the log. Each partition has one loader, so two cannot
+            race.
         - if: [window, ids]
-          say: A window of $window holds about $ids IDs, so look them up in the table's sort order instead of in memory.
+          detail: >-
+            A window of $window holds about $ids IDs, so look them up in the table's sort order instead of in memory.
         - checklist: message-duplicated
           if: approximate
           say: >-
@@ -427,6 +471,11 @@
       build: [Read the top rows from an index on the score. Counting the rows above one member takes time in proportion to its rank.]
     sorted-set:
       title: Sorted set
+      decisive:
+        - harm: overload
+          rules_out: an index alone
+          do: rank $item in a sorted set
+          price: the ranks lag behind the scores
       test: ["you can rebuild the set from the scores, and get the same ranks"]
       phrase: a sorted set
       summary: A sorted set in memory follows the scores.
@@ -481,6 +530,11 @@
       supported: [{if: "true", strength: moderate, why: It needs no further store.}]
     search-store:
       title: A search store
+      decisive:
+        - harm: overload
+          rules_out: an index in the main database
+          do: search $item in a separate index
+          price: searches lag by seconds
       test: [you can rebuild the index from its source while writes continue]
       phrase: a separate search index
       summary: A search store holds a copy that follows the data.
@@ -549,6 +603,11 @@
       build: ["Compute these counts as aggregations in $index, so that they never scan the source of truth."]
     rollup:
       title: Rollup
+      decisive:
+        - harm: overload
+          rules_out: a scan for each request
+          do: precompute the aggregates of $item
+          price: they lag by up to $interval
       test: ["the aggregates equal a full recomputation, also after a rerun of the job"]
       phrase: a rollup
       summary: A job keeps partial aggregates, which requests combine.
@@ -586,6 +645,12 @@
       build: ["Read the newest entries of $count lists in parallel and merge them: $rate × $count = $rows list reads."]
     fan-out-on-write:
       title: Fan-out on write
+      decisive:
+        - harm: overload
+          because: $subject would merge $count lists for each read of a feed.
+          rules_out: fan-out on read
+          do: fan out on write
+          price: each write is multiplied by $count
       test: [a repeated event adds no second entry to a feed]
       phrase: fan-out on write
       summary: A consumer adds each new entry to the feed of every follower.
@@ -613,6 +678,11 @@
   options:
     push-gateway:
       title: Push gateways
+      decisive:
+        - harm: overload
+          rules_out: polling
+          do: push the changes of $subject through gateways
+          price: clients must fetch what they miss
       test: [a client that reconnects gets every event that it missed]
       phrase: push gateways
       summary: Gateways hold the connections, and each subscribes to the events that its clients need.
@@ -684,15 +754,14 @@
   options:
     store-invariants:
       title: Constraints
-      test: [two concurrent requests that would together break an invariant cannot both commit]
+      test: [concurrent requests cannot break an invariant]
       summary: The store rejects a write that would break an invariant.
       rewrite: invariants
       page: concurrency-control
       build:
         - if: [unique, indexed]
-          say: >-
-            A check before the write is not enough for $subject, because two requests can both pass it. Put a unique index
-            on the value that must be unique, and reject a request that violates it.
+          say: Put a unique index on $subject, and reject a request that violates it.
+          detail: A check before the write is not enough, because two requests can both pass it.
         - if: [unique, indexed, booking]
           say: If ranges must not overlap, use an exclusion constraint where the store has one, and otherwise a unique row for each slot.
         - if: [unique, keyed]
@@ -707,7 +776,9 @@
           say: >-
             Test the bound of $subject in the update itself, as in `WHERE amount >= :n`, and reject the request if no row matches.
         - if: [bounded, reported]
-          say: If the amount was already spent outside this system and $subject cannot cover it, record the shortfall and raise an alert.
+          detail: >-
+            If the amount was already spent outside this system and $subject cannot cover it, record the shortfall and
+            raise an alert.
         - if: counted
           say: >-
             Keep one counter for each $group of $subject, because two inserts of different rows do not conflict. Change it in the
@@ -729,7 +800,9 @@
         - if: referential
           say: Declare a foreign key for $subject, or else lock the row that it refers to while you write it.
         - if: identity
-          say: The key of $subject is its unique value. If one $identity can have several rows, add what tells them apart to the key.
+          detail: >-
+            The key of $subject is its unique value. If one $identity can have several rows, add what tells them apart
+            to the key.
 
 - topic: invariants
   for: operation
@@ -752,6 +825,11 @@
   options:
     counter-row:
       title: Counter row
+      decisive:
+        - harm: violation
+          rules_out: a database sequence
+          do: number $item from a locked counter row
+          price: inserts under one key wait for each other
       test: ["concurrent inserts, some of which roll back, leave no gap or duplicate"]
       phrase: gapless numbers
       summary: The transaction that inserts a row locks and increments a counter.
@@ -805,6 +883,11 @@
   options:
     chunked-batch:
       title: Chunks with a checkpoint
+      decisive:
+        - harm: overload
+          rules_out: a single transaction
+          do: run $subject in chunks with a checkpoint
+          price: readers see a run half done
       test: ["a run that you kill halfway resumes at its checkpoint, and handles each row once"]
       phrase: a checkpointed batch
       summary: The job commits a chunk of rows at a time, with its position.
@@ -904,6 +987,11 @@
   options:
     merged-edits:
       title: Sequence CRDT
+      decisive:
+        - harm: violation
+          rules_out: last write wins
+          do: merge the edits of $subject with a sequence CRDT
+          price: the history of the edits is kept
       test: [two clients that edit the same place offline end with the same document]
       phrase: a CRDT
       summary: Edits are operations that merge in any order.

@@ -20,6 +20,11 @@
   options:
     send-after-commit:
       title: Send after the commit
+      decisive:
+        - harm: lost-writes
+          rules_out: a call within the request
+          do: call $callee after the commit, from a table
+          price: that call is delayed
       test: [a crash right after the commit loses no call]
       summary: The operation commits a row for each call with its writes, and a job makes the calls.
       excluded:
@@ -44,7 +49,8 @@
         - $callee is `optional`, so $subject does not wait for it.
         - &if-it-changes
           if: unsure
-          say: "This assumes that a call to $unsure changes something. If it only reads, set `read_only: true` on that service."
+          say: This assumes that a call to $unsure changes something.
+          detail: "If it only reads, set `read_only: true` on that service."
       build:
         - >-
           In the transaction of its writes, insert a row into $table for each call, with its parameters. Derive the row's
@@ -82,13 +88,17 @@
         - Whether a call is still wanted if its data changes before the job gets to it.
         - &duplicate-or-loss
           if: once
-          say: >-
-            Whether $callee may receive the same call twice. That is never acceptable for a payment. If it may, set
-            `tolerates: duplicate`, and retry after a timeout.
+          say: "Whether $callee may receive the same call twice (`tolerates: duplicate`)."
+          detail: That is never acceptable for a payment. If it may, retry after a timeout.
       confirm:
         - &assumed-window {if: assumed, say: $assumed remembers an idempotency key for $window. Set its `idempotency_window`.}
     leader-acts:
       title: Act under a lease
+      decisive:
+        - harm: violation
+          rules_out: a lease without fencing
+          do: send a fencing token with each call of $subject
+          price: $callee must check that token
       test: [a leader that you pause for longer than the lease cannot override its successor]
       summary: One holder at a time sends a decision that it has just computed, and nothing replays an older one.
       excluded: [{if: "!known(operation.holds) || !known(operation.every) || has_commit || !is_single", why: It needs a periodic leader that keeps no state.}]
@@ -114,6 +124,11 @@
           next run corrects it.
     two-phase-commit:
       title: Two-phase commit
+      decisive:
+        - harm: violation
+          rules_out: separate commits
+          do: run $subject as a two-phase commit with a durable coordinator
+          price: participants hold their locks while the coordinator is down
       test: &decided ["you can kill the coordinator after the prepares, and its restart commits or aborts all participants alike"]
       summary: Every participant prepares, the coordinator logs its decision, and then all commit.
       excluded: [{if: "!is_atomic || is_single && !has_commit", why: It suits only short work of your own services that must be atomic.}]
@@ -150,6 +165,11 @@
       decide: ["Whether $callee could share one database. A local transaction then replaces all of this."]
     saga:
       title: Saga
+      decisive:
+        - harm: violation
+          rules_out: progress that is only in memory
+          do: run $subject as a saga with compensations, and record each step
+          price: others can see a request half done
       test: [a crash or a rejection at any step ends with every step done or compensated]
       summary: The operation records its progress, calls each service in turn, and compensates after a rejection.
       parameters: &resumed ["Each call has an idempotency key, and a job resumes a saga that has not moved for $age."]
@@ -159,7 +179,10 @@
       table: progress
       covers: *partial-work
       problem: ["$subject calls $callee, which share no transaction. A crash or a rejection can leave a part of it done."]
-      premise: [*if-it-changes]
+      premise:
+        - if: unsure
+          say: This assumes that a call to $unsure changes something.
+          detail: "If it only reads, set `read_only: true` on that service."
       build:
         - >-
           In one transaction, insert a row into $table with the parameters and the first step. Derive its ID from
@@ -170,8 +193,8 @@
         - checklist: node-slow
           say: >-
             Make the calls outside any transaction, with a timeout of $timeout. Give each call and each compensation a
-            key of its own: $prefix, the step's name and the row's ID. Record each result, and let a call wait only for
-            those that it depends on.
+            key of its own: $prefix, the step's name and the row's ID.
+          detail: Record each result, and let a call wait only for those that it depends on.
         - if: unordered
           say: >-
             Make the calls that can be undone first. If one is rejected, undo the earlier ones in reverse order. After the
@@ -198,14 +221,15 @@
         - *own-keys
         - &tested
           if: tested
-          say: >-
-            $subject reads and then writes $tested. If the call depends on that value, write $tested before the call, with
-            a lock or a conditional update. Otherwise two runs can read the same value, and both make the call.
+          say: If the call depends on $tested, change that first, with a lock or a conditional update.
+          detail: Otherwise two runs can read the same value, and both make the call.
         - &rivals
           if: rivals
           say: $rivals can change $shared during a call, so check that data again in each later transaction.
         - *events
-        - &no-two-phase {if: external, say: "Two-phase commit is not possible with a third party such as $external."}
+        - &no-two-phase
+          if: external
+          detail: Two-phase commit is not possible with a third party such as $external.
       decide:
         - {if: unordered, say: "The order of the calls, and what undoes each of them."}
         - {if: [order, reversible], say: What undoes a call to $reversible.}
@@ -222,7 +246,10 @@
       supported: [{if: "true", strength: moderate, why: The operation has no state that could disagree with the call.}]
       page: idempotency
       covers: *partial-work
-      premise: [*if-it-changes]
+      premise:
+        - if: unsure
+          say: This assumes that a call to $unsure changes something.
+          detail: "If it only reads, set `read_only: true` on that service."
       build:
         - {checklist: [message-duplicated, node-slow], if: keyed, say: "Call $callee with a timeout of $timeout. The idempotency key is $prefix followed by $identity."}
         - {checklist: node-slow, if: repeats, say: Call $callee with a timeout of $timeout.}
@@ -239,7 +266,10 @@
       supported: [{if: "true", strength: moderate, why: The event already records the intent.}]
       page: idempotency
       covers: *partial-work
-      premise: [*if-it-changes]
+      premise:
+        - if: unsure
+          say: This assumes that a call to $unsure changes something.
+          detail: "If it only reads, set `read_only: true` on that service."
       build:
         - if: writes
           say: Before the call, commit any preparatory writes with the event's ID, so that a redelivered event does not repeat them.
@@ -253,16 +283,39 @@
         - {if: writeless, say: Acknowledge the event only after the call has succeeded or been definitely rejected.}
         - checklist: [message-lost, retry-storm, thundering-herd]
           say: After a timeout or an outage, leave the event for a later attempt, with exponential backoff and jitter.
-      rules: [*key-window, *stated-limit, *duplicates, *own-keys, *tested, *events]
+      rules:
+        - if: window
+          say: >-
+            Retry for at most $span, because the keys of $forgetful are expected to last $window. Then look up the
+            outcome, or leave it to a person.
+        - if: limited
+          say: Give up after $span, as `retries` says, and alert.
+        - checklist: message-duplicated
+          if: repeats
+          say: $callee can receive duplicate or out-of-order requests.
+        - checklist: message-duplicated
+          if: [keyed, own]
+          say: $own must store each key with its effect, and return the first result for a repeat.
+        - if: tested
+          say: If the call depends on $tested, change that first, with a lock or a conditional update.
+          detail: Otherwise two runs can read the same value, and both make the call.
+        - checklist: message-lost
+          if: events
+          say: Add $events to the outbox in the transaction of the change that it announces.
       decide:
         - Whether the call is still wanted if the event is old, and what happens if $callee rejects it.
         - {if: writes, say: "Which writes to $writes come before the call, and which after it."}
       confirm: [*assumed-window]
     intent-then-call:
       title: Record the intent, then call
+      decisive:
+        - harm: violation
+          rules_out: a call without a record
+          do: record each call to $callee before making it
+          price: a crash leaves a request pending until a job resolves it
       test: ["a crash before or after the call leaves exactly one effect, and a recorded outcome"]
       summary: The operation commits a row, makes a call that is safe to repeat, and records the outcome.
-      parameters: [{if: keyed, say: A job repeats a call to $callee that is still open after $age.}]
+      parameters: [{if: keyed, say: "A job repeats a call to $callee that is still open after $age, with the same idempotency key."}]
       excluded: [{if: "!is_repeatable", why: The callee could not recognize a repeat.}]
       supported: [{if: "true", strength: weak, why: The pending row lets the job finish the request after any crash.}]
       page: intent-then-call
@@ -274,13 +327,17 @@
             $subject changes $writes and calls $callee. They share no transaction, so a crash or a timeout can leave one done
             without the other.
         - A crash or a timeout can leave $subject without knowing whether its call to $callee took effect.
-      premise: [*if-it-changes]
+      premise:
+        - if: unsure
+          say: This assumes that a call to $unsure changes something.
+          detail: "If it only reads, set `read_only: true` on that service."
       build:
         - &record-intent
           checklist: message-duplicated
           say: >-
-            Before the call, save its parameters in a new row of $table. Derive the row's ID from $identity. A duplicate
-            then finds that row, and makes no call.
+            Before the call, insert a row into $table, and derive its ID from $identity. A duplicate finds that row, and
+            makes no call.
+          detail: Save the parameters of the call in it.
         - &reserve {if: reserved, say: "If the operation takes anything from $reserved, take it in the same transaction. Give it back if the call is rejected."}
         - *pending
         - checklist: [message-duplicated, node-slow]
@@ -289,12 +346,12 @@
             Call $callee outside any transaction, with a timeout of $timeout. The idempotency key is $prefix followed by the
             row's ID.
         - {checklist: node-slow, if: repeats, say: "Call $callee outside any transaction, with a timeout of $timeout."}
-        - &record-outcome Record the outcome, unless the row already has one.
+        - &record-outcome
+          say: Record the outcome, unless the row already has one.
         - &remaining {if: writes, say: "If the call succeeded, make the remaining writes to $writes in the same transaction."}
         - checklist: [retry-storm, thundering-herd]
-          say: >-
-            A timeout, throttling or an outage is not a rejection. Every $interval, a job retries each attempt that has
-            been open for $age, and records its outcome. Use exponential backoff with jitter.
+          say: A timeout is not a rejection. Every $interval, a job retries each attempt that has been open for $age.
+          detail: Nor is throttling or an outage. The job records the outcome, and uses exponential backoff with jitter.
       rules:
         - if: [window, lookup]
           say: Retry for at most $span, given that $callee is expected to keep its keys for $window. Then ask it for the outcome.
@@ -303,8 +360,10 @@
         - *stated-limit
         - *duplicates
         - *own-keys
-        - {if: [job, keyed], say: "This needs no leader. Every instance derives the same row ID, so only one insert succeeds."}
-        - {if: [pause, keyed], say: "A process that resumes after a pause of $pause only repeats the same call."}
+        - if: [job, keyed]
+          detail: This needs no leader. Every instance derives the same row ID, so only one insert succeeds.
+        - if: [pause, keyed]
+          detail: A process that resumes after a pause of $pause only repeats the same call.
         - &webhooks
           if: webhooks
           say: If the outcome arrives through $webhooks, an accepted call is not yet a success, and the webhook can come before the response.
@@ -327,18 +386,25 @@
           say: What happens if the call succeeds after $shared changed, such as by a cancellation or an expiry.
         - &same-thing
           if: request
-          say: >-
+          detail: >-
             Whether two requests with different IDs can be the same business action. If so, derive the row's ID from a
             business key.
         - &polled-rows
           if: polled
-          say: >-
+          detail: >-
             Whether a row of $polled stands for one call or recurs. If it stands for one, its own columns can replace
             $table. If it recurs, set its next due time before the call.
-        - {if: unlimited, say: When to give up. Set `retries.max_elapsed`.}
+        - if: unlimited
+          detail: When to give up. Set `retries.max_elapsed`.
       confirm: [*assumed-window]
     at-most-once-send:
       title: At-most-once send
+      decisive:
+        - harm: violation
+          because: $subject can lose the outcome of its call in a crash or a timeout, and $callee takes no idempotency key.
+          rules_out: a blind retry
+          do: record each call to $callee instead of retrying it blindly
+          price: an unknown outcome needs a lookup or a person
       test: ["a timeout causes no second call, and the attempt is resolved or reported"]
       summary: The operation records the attempt before the call, and never repeats a call whose outcome is unknown.
       supported: [{if: "!is_repeatable", strength: weak, why: "The callee takes no idempotency key, so a call is not retried after a timeout."}]
@@ -347,16 +413,15 @@
       covers: *partial-work
       problem: *call-and-write
       premise:
-        - The spec gives $callee no `idempotency_keys`, so a call is never repeated blindly.
+        - detail: The spec gives $callee no `idempotency_keys`, so a call is never repeated blindly.
         - *if-it-changes
       build:
         - *record-intent
         - *reserve
         - *pending
         - checklist: [node-slow, retry-storm]
-          say: >-
-            Only the process that owns the new row calls $callee. Call outside any transaction, with a timeout of
-            $timeout and no automatic retries. Send the row's ID as your reference.
+          say: Call $callee once, outside any transaction, with a timeout of $timeout and no automatic retries.
+          detail: Only the process that owns the new row calls. Send the row's ID as your reference.
         - *record-outcome
         - *remaining
         - checklist: message-lost
@@ -371,7 +436,7 @@
             A timeout is not a rejection. Every $interval, a job marks the attempts that have been open for $age as
             unknown, and alerts.
       rules:
-        - A refused connection or a rate limit means that nothing happened, so that attempt can be repeated.
+        - detail: A refused connection or a rate limit means that nothing happened, so that attempt can be repeated.
         - *webhooks
         - *too-slow
         - *tested
@@ -381,8 +446,10 @@
       decide:
         - *phases
         - *duplicate-or-loss
-        - {if: lookup, say: "How late a call can still reach $callee, and how far its lookup can lag. Wait for longer than both."}
-        - {if: [manual, writes], say: Whether an attempt with an unknown outcome keeps or releases what it reserved.}
+        - if: lookup
+          detail: How late a call can still reach $callee, and how far its lookup can lag. Wait for longer than both.
+        - if: [manual, writes]
+          detail: Whether an attempt with an unknown outcome keeps or releases what it reserved.
         - *same-thing
         - *polled-rows
 
@@ -419,6 +486,12 @@
   options:
     prepared-steps:
       title: Two-phase commit
+      decisive:
+        - harm: violation
+          because: The steps of $subject must commit all or nothing, but share no transaction.
+          rules_out: separate commits
+          do: run $subject as a two-phase commit with a durable coordinator
+          price: participants hold their locks while the coordinator is down
       test: *decided
       summary: Every step prepares, the coordinator logs its decision, and then all commit.
       excluded:
@@ -435,6 +508,12 @@
       rules: [A prepared participant never decides by itself.]
     recorded-steps:
       title: Recorded steps
+      decisive:
+        - harm: violation
+          because: The steps of $subject share no transaction, so a crash can leave some of them done.
+          rules_out: progress that is only in memory
+          do: run $subject as a saga with compensations, and record each step
+          price: others can see a request half done
       test: ["a crash after any step is resumed, and no call takes effect twice"]
       summary: Each call is recorded before it is made, and keeps its key across attempts.
       supported: [{if: "true", strength: moderate, why: No transaction spans several services.}]
@@ -447,9 +526,9 @@
           say: >-
             Insert a row into $table before the first call, and derive its ID from $identity, so that a repeated request
             finds it. Record each step there, in the transaction of the step's writes.
-        - >-
-          Give each call a key from the row's ID and the step's name. If the callee takes no key, or its `idempotency_window` has
-          passed, look up the outcome or ask a person instead of repeating the call.
+        - say: >-
+            Give each call a key from the row's ID and the step's name. If the callee takes no key, or its
+            `idempotency_window` has passed, look up the outcome or ask a person instead of repeating the call.
         - checklist: message-lost
           say: Every $interval, a job resumes the rows that have not moved for $age.
         - checklist: message-lost
@@ -465,6 +544,11 @@
   options:
     tracked-object:
       title: Track each object in a row
+      decisive:
+        - harm: violation
+          rules_out: two independent writes
+          do: track each object of $objects in a row
+          price: a job must remove abandoned objects
       test: ["a crash at any step leaves no reference to a missing object, and the job removes the orphan"]
       summary: A row records each object that is being stored or deleted, so that a job can finish or remove it.
       page: staged-upload
@@ -514,6 +598,11 @@
   options:
     commit-then-apply:
       title: Commit in one store, then apply
+      decisive:
+        - harm: violation
+          rules_out: a dual write
+          do: commit $subject in one store, and then apply it to the others
+          price: the stores disagree for a moment
       test: ["a crash after the first commit ends with all stores changed, or none"]
       summary: One store commits first, with a row from which a job completes the writes to the others.
       page: outbox
@@ -593,11 +682,13 @@
           say: A webhook can be lost. Compare your records with those of $sender regularly, and alert on whatever has waited too long.
       decide:
         - if: transitions
-          say: >-
-            How long to wait, and what a webhook does if its row has moved on, such as after an expiry. Add an operation
-            for that case. Add another that asks $sender about old rows, with `polls.older_than` and a `lookup` step.
+          say: How long to wait, and what a webhook does if its row has moved on, such as after an expiry.
+          detail: >-
+            Add an operation for that case. Add another that asks $sender about old rows, with `polls.older_than` and a
+            `lookup` step.
         - if: stateless
-          say: How soon a lost webhook must be noticed. Describe the comparison as an operation with `every`.
+          say: How soon a lost webhook must be noticed.
+          detail: Describe the comparison as an operation with `every`.
 
 - topic: long-work
   for: operation
@@ -648,22 +739,34 @@
   for: operation
   stage: outlines
   when:
-    - known(operation.every) && operation.writes.exists(d, size(d.derived_from) == 0 && known(d.class) && d.is_business_record)
-    - operation.is_short_form && operation.reads.exists(d, size(d.derived_from) > 0 && d.writers.exists(o, size(o.consumes) > 0))
+    - known(operation.every) && operation.is_short_form
+    - any:
+        - operation.writes.exists(d, size(d.derived_from) == 0 && known(d.class) && d.is_business_record)
+        - size(operation.acts_at) > 0 && system.data.exists(m, known(m.class) && m.class == 'money' && operation.reads.exists(d, m.name in d.derived_from))
+    - operation.reads.exists(d, size(d.derived_from) > 0 && d.writers.exists(o, size(o.consumes) > 0))
   asks: When is a period of {operation.name} complete?
   options:
     period-cutoff:
       title: Close each period at a cutoff
+      decisive:
+        - harm: violation
+          rules_out: a plain read of the running total
+          do: close each period of $subject at a cutoff
+          price: late events count toward the next period
       test: [a late event changes no closed period]
       summary: The job waits until the totals have reached a cutoff, and later events count toward the next period.
       page: rollups
       problem: ["$subject reads $totals, which lags, and an event can arrive after its period has ended."]
       build:
         - Give each event the period that is open when it commits, and keep $totals for each period.
-        - >-
-          To close a period, open the next one, and wait until every transaction and event of the old one has been applied. Only
-          then write $writes, under a unique key of the entity and the period.
+        - say: >-
+            To close a period, open the next one, and wait until every transaction and event of the old one has been
+            applied. Only then record its result, under a unique key of the entity and the period.
         - An event that arrives later keeps its own time, but counts toward the open period. Never change a closed one.
+        - if: origins
+          say: >-
+            Compute each amount from the durable rows of $origins. $totals can lag or be set back by a failover, so it
+            serves only estimates.
       decide: [How long to wait for late events before a period closes.]
 
 - topic: waits

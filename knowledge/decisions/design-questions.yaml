@@ -50,9 +50,10 @@
       summary: One primary holds only so much data.
       rewrite: unknown-size
       confirm:
-        - >-
-          How many rows will $subject hold? One primary is planned for $limit, or about $rows rows; above that, $remedy.
-          If the inserts never stop, they reach $sum. Set `items` or `expires_after`, and `item_size`.
+        - say: >-
+            How many rows will $subject hold? Above about $rows, or $limit, $remedy. Set `items` or `expires_after`, and
+            `item_size`.
+          detail: If the inserts never stop, they reach $sum.
 
 - topic: unknown-item-size
   for: data

@@ -159,7 +159,9 @@
       build: &projection
         - checklist: message-duplicated
           say: Update $copies in $consumer, from committed events. A repeated or late event must change nothing.
-        - {if: batch, say: "Write up to $batch events in one batch. The size of the store depends on that."}
+        - if: batch
+          say: Write up to $batch events in one batch.
+          detail: The size of the store depends on that.
         - checklist: message-lost
           if: job
           say: $job compares the old and the new copy every hour, and repairs differences.
@@ -187,8 +189,8 @@
         - checklist: message-duplicated
           say: >-
             Recompute the rows of $subject whose sources have changed, and overwrite them, so that a repeated run does
-            no harm. Reach back far enough to include late rows. The interval of $interval is at most half of the
-            staleness bound.
+            no harm. Reach back far enough to include late rows.
+          detail: The interval of $interval is at most half of the staleness bound.
     feed-copy:
       title: Projection
       test: [a repeated or late event does not change the copy]
@@ -252,24 +254,25 @@
             Have $quick lock the oldest rows that no one else holds, and delete each in the transaction that handles it.
         - checklist: [clocks-drift, retry-storm]
           if: slow
-          say: >-
-            Hold no transaction during the work of $slow. Claim a row with a conditional write that sets a lease of $lease,
-            and commit. Renew the lease
-            while the work runs, and delete the row afterward. After a failure, back off; the work must be safe to
-            repeat.
+          say: Have $slow claim a row with a lease of $lease, work outside any transaction, and then delete the row.
+          detail: >-
+            Claim it with a conditional write, and renew the lease while the work runs. After a failure, back off; the
+            work must be safe to repeat.
         - if: outside
           say: >-
             No operation of the spec consumes $outside. Have a relay deliver each row to its receiver at least once, in
             order for each key, and delete the row only after that.
         - if: [brokered, broker]
-          say: Send $brokered through $broker. Give events that must stay in order the same key. They share one partition, which limits their rate.
+          say: Send $brokered through $broker. Give events that must stay in order the same key.
+          detail: They share one partition, which limits their rate.
         - checklist: [message-lost, data-loss]
           if: [resent, broker]
-          say: Keep the sent rows of the outbox for 7 days, so that you can send them again if $broker loses them.
+          detail: Keep the sent rows of the outbox for 7 days, so that you can send them again if $broker loses them.
         - if: relays
           say: >-
-            One relay is planned for $each, and the outbox receives $relayed. Split it into $relays partitions by a hash of
-            the event's key, each with its own relay that sends batches. The price omits the work of the relays.
+            One relay is planned for $each, and the outbox receives $relayed. Split it into $relays partitions by a hash
+            of the event's key, each with its own relay that sends batches.
+          detail: The price omits the work of the relays.
         - {if: queue, say: "Send $jobs through $queue, so that a long job does not hold up the others."}
         - if: long
           say: >-
@@ -361,7 +364,19 @@
             a replica or a cache.
     replica-read:
       title: Replica reads
-      test: ["reads continue while the primary is unreachable, and you can see the lag of each replica"]
+      decisive:
+        - if: [distant, trip, continuing]
+          harm: partition
+          because: $subject must continue in $distant during a partition from $primary, where the data is written.
+          rules_out: reads from the primary
+          do: serve $subject from a replica in each region
+          price: those reads can be stale
+        - if: [distant, trip, hurried]
+          harm: latency
+          rules_out: reads from the primary
+          do: serve $subject from a replica in each region
+          price: those reads can be stale
+      test: ["reads continue while the primary is unreachable"]
       phrase: replica reads
       summary: The operation reads from a replica, which can lag.
       excluded: [{if: "!may_read_locally || !may_lag || !operation.can_be_called && !known(operation.every)", why: The operation needs current data.}]
@@ -376,15 +391,18 @@
           say: Clients of $subject in $distant are up to $trip from $primary, where the data is written.
       build:
         - if: [regions, movable]
-          say: >-
-            Run the application in $regions too, route each client to its nearest region, and read in that region.
+          say: Run the application in $regions too, and route each client to its nearest region.
+          detail: Read in that region.
         - {if: [regions, resident], say: "Read from the replica in the region that serves the request."}
-        - {if: regions, say: "If the local replica does not respond, as after the loss of its zone, read from $primary."}
-        - {if: [regions, bound], say: "A replica that is cut off keeps aging, so reject its reads once it lags by more than $bound."}
+        - if: regions
+          detail: If the local replica does not respond, as after the loss of its zone, read from $primary.
+        - if: [regions, bound]
+          say: Reject the reads of a replica that lags by more than $bound.
+          detail: A replica that is cut off keeps aging.
         - if: [trip, movable]
-          say: >-
-            Forward a request that writes to $primary as a whole, so that it pays the round trip of $trip once, and not
-            for each statement.
+          detail: >-
+            Forward a request that writes to $primary as a whole. It then pays the round trip of $trip once, and not for
+            each statement.
         - if: readers
           say: Send these reads to $readers, so that they cannot slow the primary. If no replica answers, read from the primary.
         - {if: session, say: $session}
@@ -395,6 +413,11 @@
       caveats: [{if: inputs, say: "$subject can act on an outdated row of $inputs, for as long as a partition lasts."}]
     cache:
       title: Cache
+      decisive:
+        - harm: overload
+          rules_out: a database read for each request
+          do: cache $items
+          price: those reads can be stale
       test: ["the store survives an empty cache at peak load, and a change is visible within its bound"]
       phrase: a cache
       summary: The operation reads through a shared cache.
@@ -438,6 +461,11 @@
       confirm: [The hit ratio of $cache reaches $ratio. Measure it with real keys.]
     local-copy:
       title: Local copies
+      decisive:
+        - harm: overload
+          rules_out: a database read for each request
+          do: keep a copy of $items in each process
+          price: a change takes up to $ttl to arrive
       test: [a process keeps answering while the store is unreachable]
       phrase: local copies
       summary: Every process holds a small data set in full, and follows its changes.
@@ -461,15 +489,21 @@
             Load all of $items into each process before it reports ready. Then poll for newer versions at least every
             $ttl. Reads then never leave the process.
         - if: response
-          say: >-
-            Each response has about $response, which is $bandwidth at peak. Send the version of the data as an `ETag`, and
-            respond with `304 Not Modified` if the client has that version. The price does not include this traffic.
+          detail: >-
+            Each response has about $response, which is $bandwidth at peak. Send the version of the data as an `ETag`,
+            and respond with `304 Not Modified` if the client has that version. The price does not include this traffic.
         - checklist: network-splits
           say: >-
             If the store is unreachable, the copy ages. Decide whether a request fails once the copy is older than its
             `staleness`.
     cdn:
       title: CDN
+      decisive:
+        - harm: latency
+          because: $subject serves the same content to many clients.
+          rules_out: the origin alone
+          do: serve $subject from a CDN
+          price: a change takes time to reach the edges
       phrase: a CDN
       test: [a cached object is served while the origin is unreachable]
       summary: Clients read objects from a content delivery network.
@@ -503,6 +537,12 @@
   options:
     planned-shards:
       title: Shards
+      decisive:
+        - if: [load, each, primary]
+          harm: overload
+          rules_out: a single primary
+          do: split $subject into $shards
+          price: a request without the shard key reaches every shard
       summary: Each shard stays within its planning figure.
       phrase: shards
       rewrite: shards
@@ -546,7 +586,9 @@
         - checklist: node-slow
           say: >-
             If the count only limits requests, let them pass while its store is down (fail open), and declare that as a
-            `fallback`. To avoid the round trip too, give each process a share of each limit, and reconcile the shares every second.
+            `fallback`.
+          detail: >-
+            To avoid the round trip too, give each process a share of each limit, and reconcile the shares every second.
 
 - topic: regional-failover
   for: store
@@ -582,6 +624,11 @@
   options:
     single-writer:
       title: Single writer
+      decisive:
+        - harm: overload
+          rules_out: a database transaction for each command
+          do: apply the commands on one thread, from a replicated log
+          price: you build and test that engine
       test: [a replay of the log gives the same state on every node]
       phrase: a single writer
       summary: One thread applies a replicated log of commands to state in memory.

@@ -147,6 +147,12 @@ options:
     learn: [event-publishing]
   outbox-polling:
     title: Transactional outbox with polling
+    decisive: &outbox
+      - harm: lost-writes
+        because: A crash between the commit of $subject and its event would lose the event.
+        rules_out: a dual write
+        do: publish events through a transactional outbox
+        price: events are delayed, and can arrive twice
     phrase: a transactional outbox
     alternative: &dual-write ["Publishing after the commit is simpler, but a crash between the two loses the event."]
     edits: {publishes: {"*": {via: outbox}}}
@@ -232,6 +238,7 @@ options:
         back: Re-enable the direct publish. Consumers discard the duplicates.
   outbox-and-change-capture:
     title: Transactional outbox with CDC
+    decisive: *outbox
     phrase: a transactional outbox
     alternative: *dual-write
     edits: {publishes: {"*": {via: outbox}}}

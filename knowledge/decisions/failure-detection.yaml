@@ -352,6 +352,12 @@ options:
     moves: *beside-the-old-one
   swim:
     title: SWIM membership
+    decisive:
+      - harm: overload
+        because: The traffic of all-to-all heartbeats grows with the square of the members that $subject watches.
+        rules_out: heartbeats between all members
+        do: detect failures with SWIM gossip
+        price: members disagree for seconds at a time
     phrase: SWIM gossip
     page: gossip
     rewrite: swim

@@ -224,6 +224,12 @@ options:
     learn: [leader-election-and-leases, postgresql]
   database-row:
     title: Lease row with a fencing token
+    decisive: &fencing
+      - harm: violation
+        because: A holder of $subject can pause until its lease has expired, and then still write.
+        rules_out: a lease without fencing
+        do: guard $subject with a lease and a fencing token
+        price: after a crash, nothing runs until the lease has expired
     phrase: a lease with a fencing token
     page: fencing-token
     rewrite: lease-in-row
@@ -422,6 +428,7 @@ options:
     skills: [kubernetes]
   lease-with-token:
     title: Lease in a coordination store with a fencing token
+    decisive: *fencing
     phrase: a lease with a fencing token
     page: fencing-token
     rewrite: lease-in-coordination-store

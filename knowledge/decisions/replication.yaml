@@ -199,6 +199,37 @@ options:
     learn: [backup-and-recovery]
   async-standby:
     title: Asynchronous replication
+    decisive:
+      - if: resident
+        harm: violation
+        because: Each row of $resident must stay in its home region.
+        rules_out: one database for all regions
+        do: keep each row of $resident in its home region
+        price: a row is unavailable while its region is down
+      - if: [separate, continuing]
+        harm: partition
+        because: $continuing must continue in a partition between regions.
+        rules_out: one leader for all regions
+        do: give each region a leader for its own rows
+        price: a row is unavailable while its region is down
+      - if: [remote, home]
+        harm: region-loss
+        because: $subject must survive the loss of $home, but may lose its latest writes.
+        rules_out: a single region
+        do: keep an asynchronous copy of $subject in $remote
+        price: the loss of $home loses the latest writes
+      - if: level
+        harm: downtime
+        because: $subject must survive the loss of a $level.
+        rules_out: a single node
+        do: replicate asynchronously to a standby
+        price: a failover loses the latest writes
+      - if: uptime
+        harm: downtime
+        because: An availability of $uptime leaves no time to restore $subject from a backup.
+        rules_out: a single node
+        do: replicate asynchronously to a standby
+        price: a failover loses the latest writes
     phrase: a primary with asynchronous standbys
     page: primary-backup
     reference:
@@ -212,12 +243,13 @@ options:
     parameters:
       - &promotion
         if: [new, timeout]
-        say: The failover starts after $timeout without a heartbeat, so that $pause does not cause one.
+        say: The failover starts after $timeout without a heartbeat.
+        detail: That outlasts $pause.
     build:
       - &lease
         if: new
-        say: >-
-          Have the primary serve reads and writes only while it holds a lease, which expires before a failover starts.
+        say: Fence the primary with a lease that expires before a failover starts.
+        detail: It serves reads and writes only while it holds that lease.
     alternative: ["A synchronous standby would lose no acknowledged write in a failover, but adds a round trip to each commit."]
     test: ["you can stop the primary under load, a standby takes over, and the old primary rejects writes when it returns"]
     evidence: async-failover
@@ -415,6 +447,55 @@ options:
         back: Revert one {store.name} setting. No restart is needed.
   sync-standbys:
     title: Synchronous replication
+    decisive:
+      - if: resident
+        harm: violation
+        because: Each row of $resident must stay in its home region.
+        rules_out: one database for all regions
+        do: keep each row of $resident in its home region
+        price: a row is unavailable while its region is down
+      - if: [separate, continuing]
+        harm: partition
+        because: $continuing must continue in a partition between regions.
+        rules_out: one leader for all regions
+        do: give each region a leader for its own rows
+        price: a row is unavailable while its region is down
+      - if: [trip, durable]
+        harm: region-loss
+        because: No write of $durable may be lost with a region.
+        rules_out: a commit within one region
+        do: commit each write in two regions
+        price: each write waits $trip for the other region
+      - if: [remote, home]
+        harm: region-loss
+        because: $subject must survive the loss of $home, but may lose its latest writes.
+        rules_out: a single region
+        do: keep an asynchronous copy of $subject in $remote
+        price: the loss of $home loses the latest writes
+      - if: stated
+        harm: lost-writes
+        because: $stated must lose no acknowledged write.
+        rules_out: asynchronous replication
+        do: commit each write on a synchronous standby
+        price: each commit waits for that standby
+      - if: lossless
+        harm: lost-writes
+        because: The data of $lossless is too valuable to lose in a failover.
+        rules_out: asynchronous replication
+        do: commit each write on a synchronous standby
+        price: each commit waits for that standby
+      - if: level
+        harm: downtime
+        because: $subject must survive the loss of a $level.
+        rules_out: a single node
+        do: commit each write on a synchronous standby
+        price: each commit waits for that standby
+      - if: uptime
+        harm: downtime
+        because: An availability of $uptime leaves no time to restore $subject from a backup.
+        rules_out: a single node
+        do: commit each write on a synchronous standby
+        price: each commit waits for that standby
     phrase: a primary with synchronous replication
     page: primary-backup
     reference:
@@ -434,19 +515,16 @@ options:
     build:
       - *lease
       - if: [new, compared]
-        say: >-
-          In a failover, compare $compared of the standbys, and promote the one that is ahead. Promoting one without that
-          comparison can lose acknowledged writes.
+        say: In a failover, compare $compared of the standbys, and promote the one that is ahead.
+        detail: Promoting one without that comparison can lose acknowledged writes.
       - if: [new, pair]
-        say: >-
-          Run the failover manager in a third location, as a witness, or use a managed service that has one. A node may
-          continue alone only after the witness has recorded that.
+        say: Run the failover manager in a third location, as a witness.
+        detail: A managed service may have one. A node may continue alone only after the witness has recorded that.
     alternative:
       - {if: substituted, say: "A database with a single primary would be simpler, but the permitted ones fit your requirements less well."}
       - >-
-        Raft gives the same guarantees and fails over within seconds, but only in a store that is built on it. Choose it if
-        a failover must take only seconds.
-    test: ["you can stop the primary under load, every acknowledged write survives, and the old primary rejects writes when it returns"]
+        Raft gives the same guarantees and fails over within seconds, but only in a store that is built on it.
+    test: ["stopping the primary under load loses no acknowledged write, and it rejects writes on its return"]
     evidence: async-failover
     summary: >-
       A commit is acknowledged once it has reached a standby in another failure domain. Only a synchronous standby can
@@ -764,6 +842,61 @@ options:
     learn: [replication-and-consensus]
   consensus:
     title: Consensus replication
+    decisive:
+      - if: resident
+        harm: violation
+        because: Each row of $resident must stay in its home region.
+        rules_out: one database for all regions
+        do: keep each row of $resident in its home region
+        price: a row is unavailable while its region is down
+      - if: [separate, continuing]
+        harm: partition
+        because: $continuing must continue in a partition between regions.
+        rules_out: one leader for all regions
+        do: give each region a leader for its own rows
+        price: a row is unavailable while its region is down
+      - if: [trip, durable]
+        harm: region-loss
+        because: No write of $durable may be lost with a region.
+        rules_out: a commit within one region
+        do: commit each write by consensus across $regions
+        price: each write waits $trip for another region, and a region that is cut off cannot write
+      - if: trip
+        harm: region-loss
+        because: $subject must keep one order of writes after the loss of a region.
+        rules_out: a majority within one region
+        do: commit each write by consensus across $regions
+        price: each write waits $trip for another region, and a region that is cut off cannot write
+      - if: [remote, home]
+        harm: region-loss
+        because: $subject must survive the loss of $home, but may lose its latest writes.
+        rules_out: a single region
+        do: keep an asynchronous copy of $subject in $remote
+        price: the loss of $home loses the latest writes
+      - if: recovery
+        harm: downtime
+        because: $subject must recover within $recovery, and a failover to a standby takes longer.
+        rules_out: a primary with standbys
+        do: replicate $subject by consensus, so that it elects a leader in seconds
+        price: writes stop without a majority
+      - if: [stated, patient]
+        harm: lost-writes
+        because: $stated must lose no acknowledged write.
+        rules_out: asynchronous replication
+        do: commit each write by consensus
+        price: writes stop without a majority
+      - if: [lossless, patient]
+        harm: lost-writes
+        because: The data of $lossless is too valuable to lose in a failover.
+        rules_out: asynchronous replication
+        do: commit each write by consensus
+        price: writes stop without a majority
+      - if: faults
+        harm: downtime
+        because: $subject must tolerate $faults failed nodes, which takes 2f + 1 voters.
+        rules_out: a primary with standbys
+        do: replicate $subject by consensus
+        price: writes stop without a majority
     phrase: Raft consensus
     page: raft
     reference:
@@ -774,7 +907,9 @@ options:
       layouts: {one-region: {}, remote-replicas: {}, quorum: {}, homed-quorum: {}, home-regions: {}, independent: {}}
     implemented_by: [distributed-sql, documents, key-value, coordination, engine]
     parameters:
-      - {if: [new, timeout], say: "The election timeout is $timeout, so that ordinary network delays cause no election."}
+      - if: [new, timeout]
+        say: The election timeout is $timeout.
+        detail: Ordinary network delays then cause no election.
     alternative:
       - >-
         A primary with a synchronous standby is simpler to run, but its failover typically takes about half a minute, and
@@ -782,10 +917,10 @@ options:
     build:
       - if: new
         say: >-
-          Use an existing Raft implementation. Before it answers a linearizable read, the leader must confirm with a majority
-          that it still leads, because an isolated leader does not know that it was replaced.
+          Use an existing Raft implementation. Before a linearizable read, the leader must confirm with a majority that it still leads.
+        detail: An isolated leader does not know that it was replaced.
     test:
-      - you can isolate the leader under load, the majority elects another, no acknowledged write is lost, and the old leader answers no linearizable read
+      - an isolated leader is replaced without a lost write, and answers no linearizable read
     evidence: async-failover
     summary: A quorum of voters agrees on each write. Any newly elected leader has every acknowledged write.
     excluded:
@@ -976,6 +1111,19 @@ options:
               to catch up, increment the epoch, and point the writers back at it.
   leaderless-quorum:
     title: Leaderless replication
+    decisive:
+      - if: continuing
+        harm: partition
+        because: $continuing must continue on both sides of a partition.
+        rules_out: a single leader
+        do: accept writes at any replica, with leaderless replication
+        price: concurrent writes can conflict
+      - if: [hurried, farthest]
+        harm: latency
+        because: The latency target of $hurried is below the round trip of $farthest between regions.
+        rules_out: a single leader
+        do: accept writes at any replica, with leaderless replication
+        price: concurrent writes can conflict
     phrase: leaderless replication
     page: quorum
     reference:
@@ -986,7 +1134,8 @@ options:
         one-region: {replication: async, guarantees: {local_reads: true}}
         every-region: {replication: quorum, guarantees: {quorum: {write: 2, read: 2}}}
     parameters:
-      - {if: new, say: "The replicas exchange their changes by gossip, and anti-entropy repairs whatever one has missed."}
+      - if: new
+        say: The replicas exchange their changes by gossip, and anti-entropy repairs whatever one has missed.
     alternative: ["A single leader needs no merge, but the side of a partition without it cannot write."]
     test: ["you can partition the replicas, write on both sides, and find the same data on all of them afterward"]
     evidence: async-failover
@@ -1120,6 +1269,19 @@ options:
           versions first.
   multi-leader:
     title: Multi-leader replication
+    decisive:
+      - if: continuing
+        harm: partition
+        because: $continuing must continue on both sides of a partition.
+        rules_out: a single leader
+        do: accept writes in every region, with asynchronous multi-leader replication
+        price: concurrent writes can conflict
+      - if: [hurried, farthest]
+        harm: latency
+        because: The latency target of $hurried is below the round trip of $farthest between regions.
+        rules_out: a single leader
+        do: accept writes in every region, with asynchronous multi-leader replication
+        price: concurrent writes can conflict
     build: [{if: new, say: "Have $subject commit each write in its own region, and then replicate it to the other regions."}]
     phrase: asynchronous multi-leader replication
     page: multi-leader
@@ -1230,6 +1392,12 @@ options:
           region.
   byzantine:
     title: Byzantine fault-tolerant replication
+    decisive:
+      - harm: violation
+        because: A node of $subject may lie, and tolerating f such nodes takes 3f + 1.
+        rules_out: Raft
+        do: order the writes by Byzantine fault-tolerant consensus
+        price: each write takes several rounds of signed messages
     phrase: Byzantine fault-tolerant consensus
     page: pbft
     reference:

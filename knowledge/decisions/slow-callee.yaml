@@ -107,7 +107,9 @@ options:
   breaker:
     title: Circuit breaker with deadlines and a concurrency limit
     edits: {circuit_breaker: true}
-    build: [{checklist: node-slow, say: "Add a circuit breaker for each endpoint."}]
+    build:
+      - checklist: node-slow
+        detail: Add a circuit breaker for each endpoint.
     summary: >-
       {operation.name} limits concurrent calls to each dependency, and temporarily stops calling when most calls fail.
     excluded: []
