@@ -29,7 +29,7 @@ package struct EvidenceSource {
   /// The analysis that the simulations use: that of the proposed design if the spec has no
   /// architecture yet, and otherwise that of the spec.
   package var simulated: Analysis {
-    Designer.needsProposal(analysis) ? report.recommendations.analysis : analysis
+    Designer.needsProposal(analysis) ? report.simulatedProposal ?? analysis : analysis
   }
 
   /// The analysis of the recommended design.

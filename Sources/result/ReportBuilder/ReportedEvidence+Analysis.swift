@@ -59,7 +59,12 @@ extension Report {
 }
 
 extension Approach {
+  /// The decisions of the headline, followed by all decisions.
   var leading: [Recommendations.Decision] {
-    decisions.map { .init(topic: $0.topic.id, option: $0.option.id, subjects: $0.subjects) }
+    facts.leading.map { fact in
+      .init(
+        topic: fact.topic, option: fact.option, subjects: [fact.subject], harm: fact.harm,
+        split: fact.split.map { ($0.perSecond, $0.hold, $0.rows) })
+    } + decisions.map { .init(topic: $0.topic.id, option: $0.option.id, subjects: $0.subjects) }
   }
 }

@@ -102,7 +102,7 @@ import Testing
     #expect(rows.map(\.title) == ["The leader alone", "2 of 3 replicas"])
     #expect(rows.map(\.isInUse) == [true, false] && rows.map(\.isChosen) == [false, true])
     #expect(rows.map { $0.figures[0]?.value == 0 } == [false, true])
-    let medians = rows.compactMap { $0.figures[1]?.value }
+    let medians = rows.compactMap { $0.figures[2]?.value }
     #expect(medians[0] < medians[1])
   }
 

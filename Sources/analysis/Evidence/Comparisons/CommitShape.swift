@@ -12,6 +12,8 @@ struct CommitShape: Equatable {
   let zones: Int
   /// The number of voting nodes in the first node's zone, including the first node.
   let neighbors: Int
+  /// The nodes that a commit can wait for. A region that only an operator promotes just follows.
+  private let members: Int
 
   init(_ built: BuiltRun) {
     let settings = built.run.settings
@@ -29,7 +31,13 @@ struct CommitShape: Equatable {
     (kind, nodes, acknowledgments) = (built.run.kind, count, min(needed, count))
     (zones, neighbors) = (Set(sites.map(\.zone)).count, sites.count { $0.zone == sites[0].zone })
     leavesZone = min(needed, count) > neighbors
-    leavesRegion = min(needed, count) > sites.count { $0.region == sites[0].region }
+    let local = sites.count { $0.region == sites[0].region }
+    leavesRegion = min(needed, count) > local
+    if case .ordinary = built.regionFailover {
+      members = count
+    } else {
+      members = needed > local ? count : local
+    }
   }
 
   var hasPrimary: Bool { kind.hasPrimary }
@@ -39,8 +47,8 @@ struct CommitShape: Equatable {
   func title(beside other: CommitShape) -> String {
     if nodes == 1 { return "A single node" }
     if acknowledgments == 1 { return kind.isLeaderless ? "One replica" : "The leader alone" }
-    let members = kind.isByzantine ? "validators" : algorithm == nil ? "replicas" : "voters"
-    let title = "\(acknowledgments) of \(nodes) \(members)"
+    let noun = kind.isByzantine ? "validators" : algorithm == nil ? "replicas" : "voters"
+    let title = "\(acknowledgments) of \(members) \(noun)"
     if leavesRegion != other.leavesRegion {
       return title + (leavesRegion ? ", across regions" : ", within one region")
     }

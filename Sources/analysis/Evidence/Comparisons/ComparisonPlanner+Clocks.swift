@@ -129,7 +129,7 @@ extension ComparisonPlanner {
           + (isVector
             ? " A replica with an assumed lag of \(BuiltRun.text(lag)) is read as soon as it shows the second write."
             : ""),
-        heading: "Clock",
+        heading: isVector ? "Causal clock" : "Clock",
         columns: ["Pairs reversed", "Metadata per write", "Wait needed to order them"]
           + (isVector ? ["Reads that miss the first write"] : []),
         rows: rows,

@@ -15,7 +15,7 @@ extension ComparisonPlanner {
       !isFix || !today.kind.isByzantine
     else { return nil }
     let first: [ProtocolKind] = today.kind.isByzantine ? [.raft, today.kind] : [today.kind, .pbft]
-    let kinds = Array((first + [.pbft, .raft, .multiPaxos]).uniqued())
+    let kinds = Array((first + (runsAll ? [.pbft, .raft, .multiPaxos] : [])).uniqued())
     let options = kinds.compactMap { kind -> ProtocolOption? in
       let places = builder.extended(today.built.places, to: kind.minNodes)
       guard
@@ -25,8 +25,7 @@ extension ComparisonPlanner {
       let shape = CommitShape(option.built)
       let own = kind == today.kind ? graph.store(name)?.protocolName : nil
       return option.titled(
-        "\(simulated(shape, for: own)), \(shape.acknowledgments) of \(shape.nodes)"
-          + (kind.isByzantine ? "" : " (no node may lie)"))
+        "\(simulated(shape, for: own)), \(shape.acknowledgments) of \(shape.nodes)")
     }
     guard options.count == kinds.count, let region = options.clientRegions.first else { return nil }
     let preference: Preference =
@@ -38,16 +37,22 @@ extension ComparisonPlanner {
       subject: name, preference: preference, estimatedEvents: events(of: options)
     ) {
       var tradeOff = TradeOff(option: "Byzantine fault tolerance")
-      if options.prefix(2).map({ EquivocationTrial($0.built.run).diverges }) == [true, false] {
+      let diverges = options.map { EquivocationTrial($0.built.run).diverges }
+      if diverges[0], !diverges[1] {
         tradeOff.benefits.append("keep the replicas in agreement if the leader lies")
       }
       let crashes = options.map { faultTrial($0.built).failovers(recovery: $0.built.recovery) }
       let columns = [
+        Column(
+          "Replicas diverge",
+          diverges.map {
+            .init(id: "diverges", value: $0 ? 1 : 0, unit: "count", amount: $0 ? "yes" : "no")
+          }),
         Column("Failover", crashes.map { .init(id: "failover", milliseconds: $0.gap) }),
         latency(of: options, from: region, writer.name, unit: "write", &tradeOff),
         Column("Messages", steady([.messages], of: options)[0]),
       ]
-      tradeOff.weigh(columns[2].figures, "the messages per write")
+      tradeOff.weigh(columns[3].figures, "the messages per write")
       let blocks =
         inputs.store(name)?.blockInterval.map {
           " and a block every \(BuiltRun.text($0.milliseconds))"

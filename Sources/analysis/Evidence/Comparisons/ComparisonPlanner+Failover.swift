@@ -10,14 +10,14 @@ extension ComparisonPlanner {
   /// differently.
   func failover(
     of store: String, _ writer: String, _ options: [ProtocolOption], _ preference: Preference,
-    assuming: String
+    assuming: String, losing lost: LostDomain? = nil
   ) -> PlannedComparison? {
     guard let region = options.clientRegions.first, let specified = inputs.store(store) else {
       return nil
     }
     let lag = specified.lag
     let shapes = options.map { CommitShape($0.built) }
-    let domain = LostDomain(shapes[0], shapes[1], at: options[0].built.sites[0])
+    let domain = lost ?? LostDomain(shapes[0], shapes[1], at: options[0].built.sites[0])
     // Skip the comparison if the first option already survives this failure: its writes reach a
     // node outside the failure domain, and a quorum remains.
     let inside = options[0].built.run.deployment.nodes(in: domain.target).count
@@ -33,29 +33,25 @@ extension ComparisonPlanner {
       let lost = results.map(\.lost)
       var gaps = results.map(\.gap)
       var tradeOff = TradeOff(option: domain.remedy)
-      var columns: [Column] = []
-      if results.contains(where: { $0.losesAllNodes || $0.lost.finiteValue ?? 0 > 0 })
-        || gaps[0].value.isFinite == gaps[1].value.isFinite
-      {
-        columns.append(Column("Acknowledged writes lost", lost))
-      }
       if lost.allSatisfy(\.value.isFinite) {
         tradeOff.weigh(harm: lost, "lost writes", per: "failures")
       }
-      if results[0].losesAllNodes, lost[1].value == 0 {
-        tradeOff.benefits.append("keep every write")
+      if results[0].losesAllNodes, lost[1].value.isFinite {
+        tradeOff.benefits.append(
+          lost[1].value == 0 ? "keep every write" : "keep all but the latest writes")
       }
       if gaps.contains(where: \.value.isInfinite) {
         // The single run above shows only whether writes resume. Repeat the failover to get a
         // confidence interval for its duration.
         for index in gaps.indices
-        where gaps[index].value.isFinite && !shapes[index].kind.isLeaderless {
+        where gaps[index].value.isFinite && !shapes[index].kind.isLeaderless
+          && !results[index].needsOperator
+        {
           let built = domain.configuring(options[index].built)
           let failovers = faultTrial(built).failovers(
             .nodeLoss([domain.target]), recovery: built.recovery)
           gaps[index] = .init(id: "outage", milliseconds: failovers.gap)
         }
-        columns.append(Column("Writes resume after", gaps))
         if gaps[1].value.isFinite {
           tradeOff.benefits.append("limit the outage to \(gaps[1].amount)")
         }
@@ -64,18 +60,20 @@ extension ComparisonPlanner {
         }
       }
       let median = latency(of: options, from: region, writer, unit: "write", &tradeOff)
-      columns.append(median)
+      let columns = [
+        Column("Acknowledged writes lost", lost), Column("Writes resume after", gaps), median,
+      ]
 
       // Omit the latency after failover for a region outage, because the clients would move too.
       let later = results[1].later
       if !domain.isRegion, later.value.isFinite, later.value > 2 * median.figures[1].value + 5 {
-        columns.append(Column("Median after failover", results.map(\.later)))
+
         tradeOff.costs.append(
           "raise the median write latency to \(later.amount) once it has failed over")
       }
       var remarks = ""
-      let depends = lost[0].value.isFinite && lost[0].value > 0
-      if depends {
+      let depends = lost.contains { $0.value.isFinite && $0.value > 0 }
+      if lost[0].value.isFinite, lost[0].value > 0 {
         let more = Comparison.MeasuredValue.rounded(10 * lost[0].value)
         remarks =
           " With a lag of \(BuiltRun.text(10 * lag.milliseconds)), about \(more) writes would be lost."
@@ -89,7 +87,8 @@ extension ComparisonPlanner {
         setup: "Simulated at \(options[0].rate(of: "writes"))"
           + (depends ? " and an assumed lag of \(BuiltRun.text(lag.milliseconds))" : "")
           + "\(assuming).",
-        heading: "Commit waits for", columns: columns.map(\.title),
+        heading: options.count > 2 ? "Replication" : "Commit waits for",
+        columns: columns.map(\.title),
         rows: rows(
           options, preference, columns, timelines: results.map(\.timeline), faults: faults),
         conclusion: tradeOff.conclusion(preference) + remarks, parameters: options.parameters,
@@ -101,6 +100,8 @@ extension ComparisonPlanner {
   private struct Outcome {
     var lost: Comparison.MeasuredValue
     var losesAllNodes: Bool
+    /// Whether writes resume only when an operator acts, whose time no simulation can measure.
+    var needsOperator: Bool
     var gap: Comparison.MeasuredValue
     /// The median latency after the failover.
     var later: Comparison.MeasuredValue
@@ -141,24 +142,30 @@ extension ComparisonPlanner {
         with: domain.target, lag: nanoseconds(store.lag.milliseconds), recovery: built.recovery)
       : SampleMean(0)
     var lost = Comparison.MeasuredValue(id: "lost_per_fault", mean)
-    if !isCountable {
+    // A write that waited for more nodes than were lost is on a survivor.
+    if !isCountable, built.sites.count - survivors >= shape.acknowledgments {
       lost.value = .infinity
       lost.amount = survivors == 0 ? Self.totalLoss(of: store, domain, built) : "no quorum"
     }
     let outage = trial.outage(.nodeLoss([domain.target]), recovery: built.recovery, lost: mean)
     let later = Metric.latencies(of: outage.sites, in: region, \.during.latency)
+    var gap = Comparison.MeasuredValue(
+      id: "outage", nanoseconds: outage.gap, otherwise: "manual recovery")
+    var needsOperator = false
+    if domain.isRegion, case .forced(let delay) = built.regionFailover,
+      store.regionFailover?.assumption != nil, gap.value.isFinite
+    {
+      (needsOperator, gap.value, gap.amount) = (true, Double(delay) / 1e6, "an operator's failover")
+    }
     return Outcome(
-      lost: lost, losesAllNodes: survivors == 0,
-      gap: .init(
-        id: "outage", nanoseconds: outage.gap,
-        otherwise: "manual recovery"),
+      lost: lost, losesAllNodes: survivors == 0, needsOperator: needsOperator, gap: gap,
       later: .init(id: "p50_after_failover", milliseconds: later.median, otherwise: "no response"),
       timeline: outage.timeline)
   }
 }
 
 /// The node, zone or region to fail in order to show the difference between two commit policies.
-private struct LostDomain {
+struct LostDomain {
   let target: Fault.Target
   let name: String
   /// The name of the second policy in the conclusion, such as `synchronous replication`.
@@ -177,12 +184,16 @@ private struct LostDomain {
     return built
   }
 
+  init(regionOf site: Simulation.Topology.SimulatedSite, remedy: String) {
+    (target, name, self.remedy) = (
+      .region(site.region), "the region \(marked(site.region))", remedy
+    )
+  }
+
   init(_ before: CommitShape, _ after: CommitShape, at site: Simulation.Topology.SimulatedSite) {
     if after.leavesRegion, !before.leavesRegion || !after.kind.isByzantine {
-      (target, name, remedy) = (
-        .region(site.region), "the region \(marked(site.region))",
-        before.leavesRegion ? "the new quorum" : "synchronous replication across regions"
-      )
+      (target, name) = (.region(site.region), "the region \(marked(site.region))")
+      remedy = before.leavesRegion ? "the new quorum" : "synchronous replication across regions"
     } else if before.acknowledgments > 1, after.neighbors < before.neighbors {
       (target, name, remedy) = (
         .zone(site.zone), "the zone \(marked(site.zone))", "the new placement"
@@ -190,8 +201,10 @@ private struct LostDomain {
     } else {
       target = .node(0)
       name =
-        after.kind.isByzantine
-        ? "a validator" : after.kind.isLeaderless ? "a replica" : "its leader"
+        before.nodes == 1
+        ? "its node"
+        : after.kind.isByzantine
+          ? "a validator" : after.kind.isLeaderless ? "a replica" : "its leader"
       remedy =
         before.acknowledgments > 1
         ? "the new quorum" : after.hasPrimary ? "synchronous replication" : "a quorum commit"

@@ -51,28 +51,23 @@ extension ComparisonPlanner {
       var columns = [
         Column(
           "Crash detected after", trials.map { .init(id: "reaction", milliseconds: $0.detection) }),
-        Column("Messages per member per second", messages),
+        Column(
+          "Messages per member per second",
+          zip(messages, growth).map { .init(id: "messages_at_scale", SampleMean($0.value * $1)) }),
       ]
-      if members > simulated {
-        columns.append(
-          Column(
-            "Scaled to \(BenchmarkNumber.grouped(members)) members",
-            zip(messages, growth).map { .init(id: "messages_at_scale", SampleMean($0.value * $1)) })
-        )
-      }
       var tradeOff = TradeOff(option: "gossip")
       tradeOff.weigh(columns[columns.count - 1].figures, "the messages of each member")
       let mistakes = trials.map {
         Comparison.MeasuredValue(id: "falsely_suspected", share: $0.falseSuspicions)
       }
       columns.append(
-        Column("Healthy peers taken for dead in \(MetricValue.time(Double(limit) / 1e6))", mistakes)
+        Column("Healthy peers taken for dead", mistakes)
       )
       tradeOff.weigh(mistakes, "the share of healthy peers taken for dead")
       return Comparison(
         topic: .detection, subject: name, title: "A member that \(marked(name)) watches crashes",
         setup:
-          "Simulated with \(simulated) members, a period of \(BuiltRun.text(detector.interval.milliseconds)) and about equal detection times. Gossip takes longer in a larger group. "
+          "Simulated for \(MetricValue.time(Double(limit) / 1e6)) with \(simulated) members\(members > simulated ? " (messages are scaled to \(BenchmarkNumber.grouped(members)))" : ""), a period of \(BuiltRun.text(detector.interval.milliseconds)) and about equal detection times. Gossip takes longer in a larger group. "
           + Self.congestion(delay: delay),
         heading: "Detector", columns: columns.map(\.title),
         rows: rows(options, preference, columns, faults: [.leaderPause, .leaderCrash]),

@@ -51,6 +51,32 @@ extension ComparisonPlanner {
     return merges(of: item, kind == .register ? .map : kind, .kept(for: result))
   }
 
+  /// Compares last-writer-wins with a delete that wins over every concurrent update.
+  func removal(of name: String) -> PlannedComparison {
+    let preference = Preference.kept(for: nil)
+    return PlannedComparison(subject: name, preference: preference) {
+      let rows = [false, true].map { removeWins in
+        let result = RemovalTrial.run(removeWins: removeWins, runs: depth.faults, seed: seed)
+        return Comparison.Row(
+          title: removeWins ? "Remove wins" : MergeKind.register.title,
+          algorithm: removeWins ? "remove-wins" : MergeKind.register.rawValue, isChosen: removeWins,
+          figures: [
+            .init(id: "deletes_undone", share: result.undone),
+            .init(id: "updates_discarded", share: result.discarded),
+          ])
+      }
+      var tradeOff = TradeOff(option: "letting a delete win")
+      tradeOff.weigh(rows.compactMap { $0.figures[0] }, "the deletes that are undone")
+      tradeOff.weigh(rows.compactMap { $0.figures[1] }, "the later updates that are discarded")
+      return Comparison(
+        topic: .conflicts, subject: name,
+        title: "One replica deletes rows of \(marked(name)) that another updates",
+        setup: "Simulated at random times during a partition.", heading: "Delete against update",
+        columns: ["Deletes undone", "Later updates discarded"], rows: rows,
+        conclusion: tradeOff.conclusion(preference))
+    }
+  }
+
   /// Compares a merge with last-writer-wins, while the replicas are connected and after a partition.
   private func merges(of item: DataInputs, _ merge: MergeKind, _ preference: Preference)
     -> PlannedComparison?

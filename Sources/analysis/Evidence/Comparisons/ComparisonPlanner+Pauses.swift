@@ -102,7 +102,7 @@ extension ComparisonPlanner {
     // Compare a φ accrual detector only with heartbeats. Do not suggest it for monitoring a store,
     // because the store's failover manager has a built-in detector.
     let hasChoice =
-      inputs.detection(name)?.watched.flatMap(inputs.store) == nil
+      runsAll && inputs.detection(name)?.watched.flatMap(inputs.store) == nil
       && inputs.detection(name)?.method == .heartbeat
     guard hasChoice || given.count > 1 else { return nil }
     let intervals = given.map { min($0.built.run.settings.missed, 1_000_000) + 15 }.reduce(0, +)

@@ -130,15 +130,34 @@ extension ComparisonPlanner {
 
   // MARK: Mechanisms that stay
 
-  /// Compares a store's replication scheme with its main alternative: failover versus election.
-  /// Commit policies are compared instead if the commit crosses regions, or if the store already
-  /// exists and only its configuration can change.
-  func keptScheme(_ store: StoreInputs) -> PlannedComparison? {
-    let isOpen = recommendations.isGreenfield || graph.store(store.name)?.product == nil
-    let crosses = graph.store(store.name)?.commitsAcrossRegions == true
-    return isOpen && !crosses
-      ? succession(in: store.name) ?? keptReplication(store)
-      : keptReplication(store) ?? succession(in: store.name)
+  /// Compares a store with its primary alone.
+  func singleNode(_ name: String) -> PlannedComparison? {
+    guard keeps(.replication, of: name) else { return nil }
+    return commits(of: name) { today, writer in
+      guard today.kind.hasPrimary else { return nil }
+      return (
+        variant(of: today, on: [today.built.places[0]], .asynchronous),
+        .kept(for: met([.survive], by: writer.name))
+      )
+    }
+  }
+
+  /// Compares an asynchronous copy in another region with no copy, and with a synchronous one.
+  func remoteCopy(of name: String) -> PlannedComparison? {
+    guard keeps(.replication, of: name), let writer = writers(of: name).first,
+      let today = option(builder, name, writer.name, isSpecified: true), today.kind.hasPrimary,
+      !CommitShape(today.built).leavesRegion, case let places = today.built.places,
+      case let local = places.filter({ $0.region == places[0].region }), local.count < places.count,
+      let alone = variant(of: today, on: local, local.count > 1 ? today.kind : .asynchronous),
+      let waiting = variant(of: today, .synchronous, .init(.standbys, local.count))
+    else { return nil }
+    let options = [
+      alone.titled("One region"), today.titled("An asynchronous remote copy"),
+      waiting.titled("A synchronous remote copy"),
+    ]
+    return failover(
+      of: name, writer.name, options, .kept(for: met([.survive], by: writer.name)), assuming: "",
+      losing: .init(regionOf: today.built.sites[0], remedy: "a remote copy"))
   }
 
   /// Compares a commit policy that the report leaves unchanged with a safer or cheaper alternative,
@@ -175,9 +194,11 @@ extension ComparisonPlanner {
           variant(of: today, on: builder.extended([leader], to: shape.nodes)), .kept(for: survival)
         )
       }
-      guard shape.algorithm == nil, isConfigurable, !node.isService else { return nil }
+      guard
+        recommendations.isGreenfield || shape.algorithm == nil && isConfigurable && !node.isService
+      else { return nil }
       let cheaper =
-        shape.hasPrimary
+        !shape.kind.isLeaderless
         ? variant(of: today, .asynchronous) : variant(of: today, nil, .init(.writeQuorum, 1))
       return (cheaper, .kept(for: isLossless ? loss : nil))
     }

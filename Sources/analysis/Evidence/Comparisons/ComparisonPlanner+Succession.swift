@@ -7,39 +7,26 @@ import TextFormatting
 
 /// The comparisons of how soon a store replaces its leader.
 extension ComparisonPlanner {
-  /// Compares a failover to a synchronous standby with an election, on the same nodes and with the
-  /// same timeout.
+  /// The usual timeout of a primary's failover manager, in milliseconds.
+  private static let standbyTimeout = 30_000
+
+  /// Compares a store's election with a failover to a synchronous standby, on the same nodes.
   func succession(in name: String) -> PlannedComparison? {
     guard keeps(.replication, of: name), let writer = writers(of: name).first,
       let today = option(builder, name, writer.name, isSpecified: true),
-      today.built.places.count > 2, graph.store(name)?.scheme.isAutomatic != false
+      [.raft, .multiPaxos].contains(today.kind),
+      today.built.places.count > 2, today.timeout < Double(Self.standbyTimeout),
+      let primary = variant(of: today, .synchronous, .init(.failover, Self.standbyTimeout))
     else { return nil }
-    let elects = [.raft, .multiPaxos].contains(today.kind)
-    let places = today.built.places
-    let local = places.filter { $0.region == places[0].region }
-    // Unless commits cross regions, leave out the remote replicas, which only follow
-    // asynchronously.
-    let group = CommitShape(today.built).leavesRegion ? places : local
-    var consensus = builder
-    (consensus.placement, consensus.electionTime) = (group, inputs.store(name)?.failover)
-    let other =
-      elects
-      ? variant(of: today, on: group, .synchronous, .init(.failover, max(1, Int(today.timeout))))
-      : ProtocolOption(consensus, RunTarget(today.target.subject, .raft))
-    guard elects || today.kind == .synchronous, group.count > 2, let other else { return nil }
-    let (primary, voters) = elects ? (other, today) : (today, other)
-    let shape = CommitShape(voters.built)
-    let own = elects ? graph.store(name)?.protocolName : nil
-    let algorithm = simulated(shape, for: own)
+    let shape = CommitShape(today.built)
+    let algorithm = simulated(shape, for: graph.store(name)?.protocolName)
     let options = [
       primary.titled("A primary with a synchronous standby, \(primary.timeoutText)"),
-      voters.titled(
-        "\(algorithm), \(shape.acknowledgments) of \(shape.nodes), \(voters.timeoutText)"
-      ),
+      today.titled(
+        "\(algorithm), \(shape.acknowledgments) of \(shape.nodes), \(today.timeoutText)"),
     ]
-    let result = met([.recoveryTime, .tolerateFaults, .survive], by: writer.name)
     return crashes(
-      of: name, writer.name, options, elects ? .kept(for: result) : .sufficient(for: result),
+      of: name, writer.name, options, .kept(for: met([.recoveryTime], by: writer.name)),
       TradeOff(option: "consensus"), topic: .replication)
   }
 
@@ -85,7 +72,7 @@ extension ComparisonPlanner {
       var columns = [
         Column("Writes resume after", crashes.map { .init(id: "failover", milliseconds: $0.gap) })
       ]
-      var remark = preference.chosen == 0 ? " However, more databases support standbys." : ""
+      tradeOff.weigh(columns[0].figures, "the outage after a crash")
       if topic == .detection {
         let pauses = options.map {
           Comparison.MeasuredValue(
@@ -94,8 +81,7 @@ extension ComparisonPlanner {
         }
         columns.append(Column("Shortest pause that causes a failover", pauses))
         tradeOff.weigh(pauses, "the tolerated pause", moreIsBetter: true)
-        tradeOff.weigh(columns[0].figures, "the outage after a crash")
-        remark = statedPause
+
       }
       columns.append(latency(of: options, from: region, writer, unit: "write", &tradeOff))
       let faults = Self.faults(on: options.map(\.built))
@@ -106,14 +92,11 @@ extension ComparisonPlanner {
       }
       return Comparison(
         topic: topic, subject: store, title: "The leader of \(marked(store)) crashes",
-        setup: "Simulated under a light load."
-          + (topic == .detection
-            ? ""
-            : " Both rows have the same timeout, although consensus typically uses a few seconds and a primary 30 s."),
-        heading: "Failover",
+        setup: "Simulated under a light load.",
+        heading: topic == .detection ? "Failover timeout" : "Failover",
         columns: columns.map(\.title),
         rows: rows,
-        conclusion: tradeOff.conclusion(preference) + remark,
+        conclusion: tradeOff.conclusion(preference) + (topic == .detection ? statedPause : ""),
         parameters: options.parameters,
         partition: measuresDetails && faults.contains(.partition)
           ? options[1].built.partitionText : "")

@@ -60,27 +60,22 @@ extension ComparisonPlanner {
         if !built.hasStatedKeys { built.run.load.keys = 1 }
         return faultTrial(built)
       }
-      let works = trials.map { $0.interruptedWork(downtime: Self.downtime) }
-      let locks = options.map { $0.kind == .twoPhaseCommit }
-      let states = zip(works, locks).map { work, locks in
-        var time = Comparison.MeasuredValue(
-          id: "stuck_for", nanoseconds: work.abandoned.value > 0 ? nil : work.duration)
-        time.amount =
-          time.value.isInfinite
-          ? "\(locks ? "in doubt" : "half done") until repaired by hand"
-          : locks ? "locked for \(time.amount)" : "half done until resumed automatically"
-        return time
+      let works = zip(options, trials).map { option, trial in
+        let work = trial.interruptedWork(downtime: Self.downtime)
+        // The moment between two steps can be too short to hit beside a slow call, so omit the call.
+        return option.kind == .stepAfterStep && work.abandoned.value == 0
+          ? faultTrial(option.built).interruptedWork(downtime: Self.downtime) : work
       }
-      var columns = [
-        Column("Requests interrupted", works.map { .init(id: "stuck_per_fault", $0.stuck) }),
-        Column("Their state", states),
-      ]
+      let locks = options.map { $0.kind == .twoPhaseCommit }
+      let abandoned = works.map {
+        Comparison.MeasuredValue(id: "abandoned_per_fault", $0.abandoned)
+      }
+      var columns = [Column("Left unfinished and unnoticed", abandoned)]
       var tradeOff = TradeOff(
         option: locks[1]
           ? locks[0] ? "a durable coordinator" : "two-phase commit"
           : first.kind == .stepAfterStep ? "recording each step" : "a saga")
-      tradeOff.weigh(
-        harm: works.map { .init(id: "", $0.abandoned) }, "abandoned requests", per: "crashes")
+      tradeOff.weigh(harm: abandoned, "abandoned requests", per: "crashes")
       var remark = ""
       if locks.contains(true) {
         let isRange = !first.built.hasStatedKeys
@@ -92,14 +87,17 @@ extension ComparisonPlanner {
           let count = locks[index] ? trials[index].blockedRequests(by: works[index]) : SampleMean(0)
           return .init(id: "blocked_per_fault", count, isUpperBound: isRange)
         }
-        columns.append(Column("Others blocked", blocked))
+        let exposed = zip(works, locks).map {
+          Comparison.MeasuredValue(id: "exposed_per_fault", $1 ? SampleMean(0) : $0.stuck)
+        }
+        columns += [Column("Others blocked", blocked), Column("Seen half done", exposed)]
         if blocked.contains(where: \.value.isInfinite) {
           remark =
             " Without a log, the rows stay locked until an operator commits or aborts each transaction."
         } else {
           tradeOff.weigh(harm: blocked, "blocked requests")
           tradeOff.weigh(
-            harm: zip(works, locks).map { .init(id: "", $1 ? $0.abandoned : $0.stuck) },
+            harm: exposed,
             "requests that others see half done")
           if isRange {
             remark =
@@ -109,16 +107,25 @@ extension ComparisonPlanner {
       }
       columns.append(latency(of: options, from: region, name, unit: "request", &tradeOff))
       let isPartial = operation.hasDuration || !RunBuilder.externalParticipants(operation).isEmpty
+      var rows = rows(
+        options, preference, columns, timelines: zip(trials, works).map(Self.timeline),
+        faults: [.outageAndRestart])
+      for (index, work) in works.enumerated() {
+        rows[index].details += [
+          .init(id: "stuck_per_fault", work.stuck),
+          .init(
+            id: "stuck_for", nanoseconds: work.abandoned.value > 0 ? nil : work.duration,
+            otherwise: "until repaired by hand"),
+        ]
+      }
       return Comparison(
         topic: .transaction, subject: name, title: "The process that runs \(marked(name)) crashes",
         setup:
-          "Simulated \(operation.stated.every == nil ? "" : "during a run, ")with one process at \(first.rate(of: "requests")), which is assumed to restart after 5 s."
-          + (isPartial ? " The latencies show only the overhead of coordination." : "")
+          "Simulated \(operation.stated.every == nil ? "" : "during a run, ")at \(first.rate(of: "requests")), for one crash"
+          + (isPartial ? ". Latencies cover only the coordination." : ".")
           + first.placementNote,
-        heading: "Coordination", columns: columns.map(\.title),
-        rows: rows(
-          options, preference, columns, timelines: zip(trials, works).map(Self.timeline),
-          faults: [.outageAndRestart]),
+        heading: locks.contains(true) ? "Atomic commit" : "Coordination",
+        columns: columns.map(\.title), rows: rows,
         conclusion: tradeOff.conclusion(preference) + remark, parameters: options.parameters)
     }
   }
@@ -146,9 +153,7 @@ extension ComparisonPlanner {
       guard isOutlined else { return keptTransaction(operation) }
       let titles =
         option == "saga-orchestration" ? nil : ["A call without a record", "A recorded intent"]
-      let canPrepare = titles == nil && RunBuilder.externalParticipants(operation).isEmpty
-      let kinds: [ProtocolKind] = [canPrepare ? .twoPhaseCommit : .stepAfterStep, .saga]
-      let options = kinds.enumerated().map { index, kind in
+      let options = [ProtocolKind.stepAfterStep, .saga].enumerated().map { index, kind in
         steps(builder, name, kind).map { $0.titled(titles?[index] ?? $0.title) }
       }
       return coordination(of: name, options[0], options[1], preference)

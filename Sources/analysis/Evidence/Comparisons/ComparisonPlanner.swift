@@ -24,14 +24,21 @@ package struct Recommendations: Sendable {
     let option: String
     let subjects: [String]
 
-    /// Whether the decision is about conflict handling or clocks, which multi-writer replication
-    /// needs.
-    var isAboutMerging: Bool { [.conflicts, .clock].contains(ComparisonTopic(rawValue: topic)) }
+    /// What the simpler option would break; `nil` if nothing rules one out.
+    let harm: AvoidedHarm?
+    let split: Split?
 
-    package init(topic: String, option: String, subjects: [String]) {
+    package init(
+      topic: String, option: String, subjects: [String], harm: AvoidedHarm? = nil,
+      split: Split? = nil
+    ) {
       (self.topic, self.option, self.subjects) = (topic, option, subjects)
+      (self.harm, self.split) = (harm, split)
     }
   }
+
+  /// The updates of a busy key, the seconds for which each holds its row, and the rows that share them.
+  package typealias Split = (perSecond: Double, hold: Double, rows: Int)
 
   /// The analysis of the existing system, or of the proposed one.
   package let analysis: Analysis
@@ -119,7 +126,7 @@ package struct ComparisonPlanner: Sendable {
         report.leftOut.append("\(topic.rawValue)/\(planned.subject)")
       } else {
         left -= planned.estimatedEvents
-        report.comparisons.append(run(planned))
+        report.comparisons.append(planned.run())
       }
     }
     return report
@@ -133,21 +140,12 @@ package struct ComparisonPlanner: Sendable {
       guard let planned = candidate.plan(), subject == nil || subject == planned.subject,
         planned.estimatedEvents <= ceiling
       else { continue }
-      return run(planned)
+      return planned.run()
     }
     return nil
   }
 
-  private func run(_ planned: PlannedComparison) -> Comparison {
-    var comparison = planned.run()
-    if recommendations.isGreenfield, let store = graph.store(planned.subject), store.product == nil
-    {
-      comparison.setup += " The store is generic; a product's replicas and timers can differ."
-    }
-    return comparison
-  }
-
-  private typealias Candidate = (topic: ComparisonTopic, plan: () -> PlannedComparison?)
+  typealias Candidate = (topic: ComparisonTopic, plan: () -> PlannedComparison?)
 
   /// The maximum number of stores, operations or other subjects to consider per kind of comparison.
   private static let subjectLimit = 8
@@ -186,12 +184,14 @@ package struct ComparisonPlanner: Sendable {
     }
     // If the plan has steps, compare only the decisions that those steps change.
     guard runsAll || recommendations.steps.isEmpty else { return all }
-    for (index, decision) in recommendations.decisions.enumerated() {
-      // Always compare the most important decision and those about conflict handling or clocks.
-      // Compare any other decision only if a stated requirement depends on it.
-      let isLeading = recommendations.steps.isEmpty && (index == 0 || decision.isAboutMerging)
+    for decision in recommendations.decisions
+    where runsAll || decision.harm != nil || recommendations.marksCurrent {
+      // A report compares a decision only with an option that was ruled out.
+      func rulesOut(_ planned: PlannedComparison) -> Bool {
+        planned.preference.chosen == 1 && (decision.harm != nil || planned.preference.decides)
+      }
       for (topic, plan) in comparisons(of: decision) {
-        all.append((topic, { plan().flatMap { isLeading || $0.preference.decides ? $0 : nil } }))
+        all.append((topic, { plan().flatMap { runsAll || rulesOut($0) ? $0 : nil } }))
       }
     }
     guard runsAll else { return all }
@@ -220,10 +220,10 @@ package struct ComparisonPlanner: Sendable {
       switch ComparisonTopic(rawValue: decision.topic) {
       case .replication where decision.option == "byzantine":
         [(.consensus, { consensus(in: name) })]
-      case .replication:
-        (graph.store(name)?.writers ?? []).prefix(Self.subjectLimit).map { writer in
-          (.partition, { capComparison(of: writer.name) })
-        } + [(.replication, { inputs.store(name).flatMap(keptScheme) })]
+      case .replication: schemes(of: name, against: decision.harm)
+      case .conflicts where decision.harm != nil && decision.option == "last-writer-wins-hlc":
+        [(.conflicts, { removal(of: name) })]
+      case .hotKey: [(.hotKey, { decision.split.map { hotKey(name, $0) } })]
       case .transaction:
         [(.transaction, { inputs.operation(name).flatMap { pattern(decision.option, of: $0) } })]
       case .publication: [(.publication, { publication(of: name) })]
@@ -234,6 +234,23 @@ package struct ComparisonPlanner: Sendable {
       case .detection: [(.detection, { keptDetector(name) })]
       case .partition, .consensus, nil: []
       }
+    }
+  }
+
+  /// The candidates that compare a store's scheme with the one that would cause `harm`, or with any.
+  private func schemes(of name: String, against harm: AvoidedHarm?) -> [Candidate] {
+    let stances = (graph.store(name)?.writers ?? []).prefix(Self.subjectLimit).map {
+      writer -> Candidate in
+      (.partition, { capComparison(of: writer.name) })
+    }
+    let commit = { inputs.store(name).flatMap(keptReplication) }
+    return switch harm {
+    case nil: stances + [(.replication, { commit() ?? succession(in: name) })]
+    case .partition, .latency: stances
+    case .regionLoss: [(.replication, { remoteCopy(of: name) ?? commit() })]
+    case .lostWrites: [(.replication, commit)]
+    case .downtime: [(.replication, { succession(in: name) ?? singleNode(name) })]
+    case .violation, .overload: []
     }
   }
 
@@ -284,7 +301,7 @@ package struct ComparisonPlanner: Sendable {
         false, true,
       ] ? publication(of: path[1], isFix: true) : nil
     case .fencing: fencing(of: path[1], isFix: true)
-    case .consensus: nil
+    case .consensus, .hotKey: nil
     }
   }
 

@@ -211,7 +211,7 @@ extension RunBuilder {
   /// is not.
   private func statedElection(_ store: StoreInputs, _ kind: ProtocolKind) -> InputDuration? {
     guard Parameter.electionTimeout.applies(to: kind) else { return nil }
-    if let electionTime { return electionTime }
+
     guard store.electionTimeout.assumption != nil else { return nil }
     // For a store without elections, use the typical failover time of a consensus database. Exclude
     // coordination stores, which are small and elect a leader faster.

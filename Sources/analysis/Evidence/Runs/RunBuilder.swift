@@ -20,8 +20,6 @@ package struct RunBuilder: Sendable {
   let rates: [String: OperationRate]
   /// Overrides the spec's locations for a store's replicas or a failure detector's members.
   var placement: [Place]?
-  /// Overrides the time after which a consensus group replaces its leader.
-  var electionTime: InputDuration?
   /// The location to assume for stores that have none, when simulating a transaction or an event.
   var assumedPlace: Place?
   /// Whether external services respond at once. Their variance would hide the cost of coordination.

@@ -45,9 +45,14 @@ extension Report {
   /// The recommendations to benchmark: the decisions of a proposal, or else the plan.
   package var recommendations: Recommendations {
     guard let target, target.isProposal else { return plannedRecommendations }
-    let reference = target.source.description.namesProduct ? nil : target.reference
-    let (analysis, approach) = reference ?? (target.analysis, target.approach)
-    return Recommendations(analysis, decisions: approach.leading)
+    return Recommendations(target.analysis, decisions: target.approach.leading)
+  }
+
+  /// The proposal that `simulate` runs: the vendor-free design, unless the spec names a product.
+  package var simulatedProposal: Analysis? {
+    guard let target, target.isProposal else { return nil }
+    return (target.source.description.namesProduct ? nil : target.reference?.analysis)
+      ?? target.analysis
   }
 }
 
