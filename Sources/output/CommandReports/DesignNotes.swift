@@ -41,7 +41,7 @@ package struct DesignNotes: Sendable {
       + (target.isProposal ? [] : sections.atRisk) + open
     let headline =
       target.isProposal
-      ? "\(sections.headline.markdown) \(sections.summary)" : sections.summary
+      ? "\(sections.headline(showsPrice: true).markdown) \(sections.summary)" : sections.summary
     let list = lines.isEmpty ? [] : [lines.map { "- \($0)\n" }.joined()]
     return
       ((unmet.map(\.markdown) + [headline]).map { $0 + "\n" }

@@ -6,10 +6,18 @@ import TextFormatting
 
 /// Recommended Approach: the decisions, and how the operations work.
 extension MarkdownReport {
+  /// The fewest services and stores that the default report draws.
+  private static let leastParts = 4
+  /// The fewest steps whose decisions the default report sums up in a table.
+  private static let leastSteps = 4
+
   func addApproach(to view: inout TemplateParts) {
     let recommendation = result.recommendation.value
     view["decisionTable"] = decisions
-    view["diagram"] = recommendation.dataFlow.marked(with: "step ").markdown
+    let parts = recommendation.dataFlow.boxes.count { ![.clients, .workers].contains($0.shape) }
+    if isForPage || isFull || parts >= Self.leastParts {
+      view["diagram"] = recommendation.dataFlow.marked(with: "step ").markdown
+    }
     view["summary"] = recommendation.summary
     guard let target = result.target.value else { return }
     view["blueprints"] = target.blueprints
@@ -25,10 +33,13 @@ extension MarkdownReport {
     if recommendation.explainsDecisions {
       // If several decisions have the same alternative, mention it only for the first decision.
       var named: Set<String?> = []
-      blocks += kept.prefix(limit(8)).map {
-        paragraph($0, withAlternative: named.insert($0.alternative).inserted)
+      // The table of operations names each consistency model.
+      let shown = kept.filter { !isTerse || $0.aspect != .consistency || $0.isDeciding }
+      blocks += shown.prefix(limit(8)).map {
+        isTerse
+          ? summary($0) : paragraph($0, withAlternative: named.insert($0.alternative).inserted)
       }
-      blocks.append(omission(kept.count - limit(8), "decision"))
+      blocks.append(omission(shown.count - limit(8), "decision"))
     } else {
       let parts = kept.filter { $0.aspect != .consistency }.map {
         "*\($0.title)* for \(subjects(of: $0))"
@@ -55,9 +66,10 @@ extension MarkdownReport {
     let planned = all.filter { change in
       change.topic.map { topics.insert($0).inserted || !result.plan.value.isBrief } ?? false
     }
-    let shown = planned.prefix(limit(8)) + all.filter { $0.topic == nil }
+    let repeatsSteps = !isFull && steps.count < Self.leastSteps
+    let shown = planned.prefix(repeatsSteps ? 0 : limit(8)) + all.filter { $0.topic == nil }
     let note =
-      shown.count == all.count
+      shown.count == all.count || repeatsSteps
       ? ""
       : "\n\nThe table shows \(shown.count) of \(all.count) decisions."
     return MarkdownText.table(
@@ -70,15 +82,29 @@ extension MarkdownReport {
     Phrasing.subjects(decision.subjects, limit: 4, style: MarkdownText.code)
   }
 
+  private func lead(of decision: ReportedApproach.Decision) -> String {
+    "**\(decision.title)** for \(subjects(of: decision))\(decision.isToImplement ? " (to implement)" : "")."
+  }
+
+  /// A proposal's decision with its configuration. The context has the reason of a deciding one.
+  private func summary(_ decision: ReportedApproach.Decision) -> String {
+    let reason =
+      !decision.isDeciding
+      ? [Sentences.first(decision.reasons[0].text)]
+      : decision.abridged.isEmpty ? [Sentences.first(decision.summary)] : []
+    return ([lead(of: decision)] + decision.abridged + reason).joined(separator: " ")
+  }
+
   private func paragraph(_ decision: ReportedApproach.Decision, withAlternative: Bool) -> String {
-    let lead =
-      "**\(decision.title)** for \(subjects(of: decision))\(decision.isToImplement ? " (to implement)" : "")."
+
     // Omit the summary of a replication or election decision that has parameters, because the
     // parameters already describe the decision.
     let isDescribed =
       [.replication, .election].contains(decision.aspect) && !decision.parameters.isEmpty
-    let count = isDescribed ? 0 : decision.aspect == .consistency ? 1 : 2
-    var sentences = [lead] + Sentences.split(decision.summary).prefix(count)
+    let count =
+      isDescribed || !isFull && decision.aspect == .consistency
+      ? 0 : decision.aspect == .consistency ? 1 : 2
+    var sentences = [lead(of: decision)] + Sentences.split(decision.summary).prefix(count)
     sentences += decision.parameters + [decision.reasons[0].text]
     if withAlternative, let alternative = decision.alternative { sentences.append(alternative) }
     return sentences.joined(separator: " ")
@@ -103,7 +129,7 @@ extension MarkdownReport {
     }
     let named = approach.storesWithExamples.groups(by: examples)
     let clauses = named.map {
-      "for \(names($0, MarkdownText.code)), \(examples($0[0]).joined(separator: " or "))"
+      "\(examples($0[0]).joined(separator: " or ")) for \(names($0, MarkdownText.code))"
     }
     let rows = approach.stores.groups(by: cells).map {
       [names($0, MarkdownText.tableCode)] + cells($0[0])
@@ -111,7 +137,7 @@ extension MarkdownReport {
     let blocks = [
       clauses.isEmpty
         ? nil
-        : "Products that work as described, and meet the same requirements: \(clauses.joined(separator: "; ")).",
+        : "Products that work this way: \(clauses.joined(separator: "; ")).",
       isFull ? MarkdownText.table(["store", "must provide", "your application adds"], rows) : nil,
     ].compactMap(\.self)
     return blocks.isEmpty ? nil : blocks.joined(separator: "\n\n")

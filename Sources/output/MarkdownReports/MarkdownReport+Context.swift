@@ -65,7 +65,10 @@ extension MarkdownReport {
           + [omission(alike[0].otherReasons.count - self.limit(2), "reason")].compactMap(\.self))
           .map { reason in
             var cells = cells(alike[0])
-            cells[1] = reason
+            // The label "met if" already introduces a condition.
+            cells[1] =
+              alike[0].status == .metIf
+              ? Phrasing.capitalized(String(reason.trimmingPrefix("It holds if "))) : reason
             return ([alike.names] + cells).map(MarkdownText.cell)
           }
       }

@@ -26,7 +26,8 @@ extension MarkdownReport {
       // Only a full report or a proposal gives the number of omitted questions. A proposal needs
       // the count because its questions are assumptions that the user must confirm.
       isProposal || isFull ? omission(next.questions.count - questions.count, "question") : nil,
-      next.drills.isEmpty
+      // Each step of a proposal has its own test.
+      next.drills.isEmpty || isTerse
         ? nil : "**Test in staging:** \(next.drills.joined(separator: ". Also ")).",
     ]
     lines += (result.target.value?.skillGaps ?? []).map(Optional.some) + [next.command, reading]
@@ -39,10 +40,10 @@ extension MarkdownReport {
     let (conflicts, outlined) = (result.conflicts.value, result.followUp.value.outlined)
     let steps = Set(conflicts.compactMap(\.step)).sorted().map { $0 - 1 }
     let sentences = [
-      conflicts.isEmpty
+      conflicts.isEmpty || isTerse
         ? nil
         : "Choose an option \(steps.isEmpty ? "under *Context Assessment*" : "in \(Phrasing.steps(steps))").",
-      outlined.isEmpty
+      outlined.isEmpty || !isFull
         ? nil : "Make the decisions that the steps list for \(names(outlined, limit: 8)).",
     ].compactMap(\.self)
     return sentences.isEmpty ? nil : sentences.joined(separator: " ")
@@ -54,7 +55,7 @@ extension MarkdownReport {
     let commands = recommendation.kept.compactMap(\.page).uniqued().prefix(2).map {
       "`dsdesign explain \($0)`"
     }
-    return !recommendation.explainsDecisions || commands.isEmpty
+    return !recommendation.explainsDecisions || isTerse || commands.isEmpty
       ? nil : "To learn more, run \(Phrasing.joined(Array(commands)))."
   }
 }

@@ -76,7 +76,8 @@ extension MarkdownReport {
     return [
       step.lifecycle.flatMap { isForPage ? PageAnchor.builtLifecycle($0.index).mark : nil },
       step.lifecycle.map { MarkdownText.fenced($0.mermaid, language: "mermaid") },
-      step.instruction.isEmpty ? nil : step.instruction, step.test.map { "*Done when* \($0)." },
+      step.instruction.isEmpty ? nil : (isFull ? nil : step.abridged) ?? step.instruction,
+      step.test.map { "*Done when* \($0)." },
     ].compactMap(\.self)
   }
 

@@ -9,7 +9,7 @@ extension MarkdownReport {
     let tradeOffs = result.tradeOffs.value
     var lines = costsOfSteps + costsOfDecisions + tradeOffs.limits + minorFindings
     if !isForReview { lines += acceptedRisks }
-    let (comparisons, failures) = (result.evidence.markdown(isForPage: isForPage), failures)
+    let (comparisons, failures) = (benchmarks, failures)
     (view["comparisons"], view["failures"]) = (comparisons, failures)
     if !isProposal, lines.isEmpty, comparisons == nil, failures == nil {
       lines = [
@@ -34,6 +34,14 @@ extension MarkdownReport {
       tradeOffs.candidates.map { $0.map(MarkdownText.cell) })
   }
 
+  /// The benchmarks. The default report of a proposal has only the table of its leading decision.
+  private var benchmarks: String? {
+    let isTerse = isTerse && !isForPage && !isForReview
+    let first = Array(result.evidence.benchmarks.indices.prefix(1))
+    return result.evidence.markdown(
+      isForPage: isForPage, only: isTerse ? first : nil, concludes: !isTerse)
+  }
+
   private var costsOfSteps: [String] {
     // Skip steps that resolve a requirement conflict, because their options table shows the costs.
     steps.filter { $0.cost != nil && $0.choice == nil }.groups(by: \.cost).map { alike in
@@ -48,12 +56,18 @@ extension MarkdownReport {
     let recommendation = result.recommendation.value
     let kept = recommendation.explainsDecisions || isForReview ? recommendation.kept : []
     let mechanisms = kept.filter { $0.aspect != .consistency && $0.option != "local-transaction" }
-    let shown = (mechanisms.isEmpty || isFull ? kept : mechanisms).prefix(limit(4))
+    // A proposal's headline has the cost of what decides, and its failure table that of the replication.
+    let shown =
+      isTerse
+      ? mechanisms.filter { $0.aspect == .conflicts }.prefix(4)
+      : (mechanisms.isEmpty || isFull ? kept : mechanisms).prefix(limit(4))
     return shown.filter { !$0.costs.isEmpty }.map { decision in
-      let revisit = decision.revisit.prefix(isFull ? .max : 1).map {
+      let revisit = decision.revisit.prefix(isFull ? .max : 0).map {
         "Revisit this if \(English.lowercasingFirst($0))"
       }
-      let costs = Array(decision.costs.prefix(isFull ? .max : 2))
+      let costs =
+        isTerse
+        ? [Sentences.first(decision.costs[0])] : Array(decision.costs.prefix(isFull ? .max : 2))
       return (["**\(decision.title).**"] + costs + revisit).joined(separator: " ")
     }
   }
@@ -94,7 +108,20 @@ extension MarkdownReport {
   private var failures: TemplateParts? {
     let all = result.failures.value
     guard !all.rows.isEmpty else { return nil }
-    let shown = all.rows.prefix(limit(10))
+    let merged =
+      isFull
+      ? all.rows
+      : all.rows.groups { $0.effects + ["|"] + $0.losses }.map { alike in
+        let names = alike.enumerated().map {
+          $0 == 0 ? $1.failure : English.lowercasingFirst($1.failure)
+        }
+        var row = ReportedFailure(
+          failure: names.joined(separator: "; "), effects: alike[0].effects, losses: alike[0].losses
+        )
+        row.coversLoss = alike.allSatisfy(\.coversLoss)
+        return row
+      }
+    let shown = merged.prefix(limit(10))
     // A failure can span several rows, with at most one effect and one data loss in each. Name the
     // failure only in its first row.
     let rows = shown.flatMap { row in
@@ -107,7 +134,7 @@ extension MarkdownReport {
       }
     }
     var view: TemplateParts = ["rows": rows]
-    let notes = [omission(all.rows.count - shown.count, "failure")].compactMap(\.self) + all.notes
+    let notes = [omission(merged.count - shown.count, "failure")].compactMap(\.self) + all.notes
     if !notes.isEmpty { view["more"] = notes.joined(separator: " ") }
     return view
   }

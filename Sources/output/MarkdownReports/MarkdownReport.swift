@@ -16,6 +16,8 @@ package struct MarkdownReport {
   var isFolded: Bool { result.detail == .folded }
   var hasDetails: Bool { isFull || isFolded }
   var isProposal: Bool { result.system.isProposal }
+  /// Whether this is the default report of a proposal, which prints only what decides the design.
+  var isTerse: Bool { !isFull && isProposal }
   var steps: [ReportedStep] { result.plan.value.steps }
 
   package init(

@@ -6,21 +6,24 @@ extension ReportedEvidence {
   ///
   /// - Parameter isForPage: Whether to mark the places of the charts.
   /// - Parameter indices: The benchmarks to show, if not all.
-  package func markdown(isForPage: Bool = false, only indices: [Int]? = nil) -> String? {
+  /// - Parameter concludes: Whether to restate each table in a sentence.
+  package func markdown(isForPage: Bool = false, only indices: [Int]? = nil, concludes: Bool = true)
+    -> String?
+  {
     let shown = indices ?? Array(benchmarks.indices)
     guard !shown.isEmpty else { return nil }
     let blocks = shown.map { index in
-      block(benchmarks[index]) + (isForPage ? "\n\n\(PageAnchor.evidence(index).mark)" : "")
+      block(benchmarks[index], concludes: concludes)
+        + (isForPage ? "\n\n\(PageAnchor.evidence(index).mark)" : "")
     }
     let machine = machine.map { " CPU times are from \(MarkdownText.inline($0))." }
     let footer =
-      "These figures come from simulated algorithms, not from real products. "
-      + (blocks.contains { $0.contains(" ± ") } ? "The ± gives a 95% confidence interval. " : "")
-      + "To reproduce them, run \(MarkdownText.code(command)).\(machine ?? "")"
+      "\(MarkdownText.code(command)) repeats this with simulated algorithms, not products"
+      + (blocks.contains { $0.contains(" ± ") } ? " (±: 95% interval)." : ".") + (machine ?? "")
     return (blocks + [footer]).joined(separator: "\n\n")
   }
 
-  private func block(_ benchmark: Benchmark) -> String {
+  private func block(_ benchmark: Benchmark, concludes: Bool) -> String {
     func cell(_ text: String) -> String { MarkdownText.cell(MarkdownText.inline(text)) }
     let rows = benchmark.options.map { option in
       let title = cell(option.title)
@@ -30,7 +33,9 @@ extension ReportedEvidence {
     return [
       "**\(benchmark.title).** \(benchmark.setup)",
       MarkdownText.table(([benchmark.heading] + benchmark.columns).map(cell), rows),
-      benchmark.conclusion + (benchmark.replay.map { " Replay: \(MarkdownText.code($0))." } ?? ""),
+      concludes
+        ? benchmark.conclusion
+          + (benchmark.replay.map { " Replay: \(MarkdownText.code($0))." } ?? "") : nil,
     ].compactMap(\.self).joined(separator: "\n\n")
   }
 }

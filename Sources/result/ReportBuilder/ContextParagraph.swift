@@ -14,7 +14,7 @@ package struct ContextParagraph {
 
   package var text: String { [purpose, details].compactMap(\.self).joined(separator: " ") }
 
-  /// A shorter paragraph, limited to the purpose, the operation count, the stores and the regions.
+  /// A shorter paragraph, limited to the purpose, the stores and the regions.
   var short: String {
     let unused = analysis.facts.graph.unusedStores
     let stores = analysis.facts.graph.stores.filter {
@@ -23,9 +23,7 @@ package struct ContextParagraph {
       MarkdownText.code(store.name)
         + (store.product.map { " (\(MarkdownText.inline($0.name)))" } ?? "")
     }
-    let count = Phrasing.count(analysis.operations.count, "operation")
-    let uses =
-      "The system has \(count), which \(analysis.operations.count > 1 ? "use" : "uses") \(Phrasing.subjects(stores, limit: 4) { $0 })."
+    let uses = "The operations use \(Phrasing.subjects(stores, limit: 4) { $0 })."
     return [purpose, stores.isEmpty ? nil : uses, unusedStores, place, countedReplicas].compactMap(
       \.self
     ).joined(separator: " ")

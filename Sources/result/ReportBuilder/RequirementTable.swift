@@ -102,12 +102,11 @@ extension StatedRequirement {
     }
     let first = alike.first { $0[0].conclusion.sentence == main }.map(addressed) ?? main
     guard status != .met else {
-      return [
-        first + (conclusion.ratio > 0 ? " The other operations do at least as well." : "")
-          + acceptance
-      ]
+      let isWorst = conclusion.ratio > 0
+      return [(isWorst ? "At worst, \(English.lowercasingFirst(first))" : first) + acceptance]
     }
     return [first + acceptance]
+
       + alike.filter { $0[0].conclusion.status == status && $0[0].conclusion.sentence != main }.map(
         addressed)
   }

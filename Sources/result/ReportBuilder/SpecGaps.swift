@@ -44,6 +44,6 @@ struct SpecGaps {
         : "where their services run"
     let names = Phrasing.subjects(operations.map(\.name), limit: 3, style: MarkdownText.code)
     return
-      "The spec does not say where the clients of \(names) are (`from`), so this report assumes that they are \(place)."
+      "Without `from`, the clients of \(names) are assumed to be \(place)."
   }
 }

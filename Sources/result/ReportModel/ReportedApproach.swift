@@ -41,17 +41,22 @@ package struct ReportedApproach: Sendable {
     package let revisit: [String]
     /// The handbook page that explains the option.
     package let page: String?
+    /// The parameters that the default report of a proposal prints.
+    package let abridged: [String]
+    /// Whether a requirement or a figure rules out a simpler option.
+    package let isDeciding: Bool
 
     package init(
       aspect: DesignTopic, topic: String, option: String, title: String, subjects: [String],
       isToImplement: Bool, summary: String, parameters: [String],
       reasons: [(kind: Reason, text: String)], alternative: String?, costs: [String],
-      revisit: [String], page: String?
+      revisit: [String], page: String?, abridged: [String], isDeciding: Bool
     ) {
       (self.aspect, self.topic, self.option, self.title) = (aspect, topic, option, title)
       (self.subjects, self.isToImplement, self.summary) = (subjects, isToImplement, summary)
       (self.parameters, self.reasons, self.alternative) = (parameters, reasons, alternative)
       (self.costs, self.revisit, self.page) = (costs, revisit, page)
+      (self.abridged, self.isDeciding) = (abridged, isDeciding)
     }
   }
 

@@ -53,6 +53,8 @@ package struct ReportedStep: Sendable {
   package var earlierProblems: String?
   /// What to do, in order. All of it is required.
   package let actions: [Action]
+  /// The instruction of a proposal without the details that only a full report has.
+  package var abridged: String?
   package var check = Check.none
   /// The checked edits of the spec as plain text, such as `operations.pay.guard: row-lock`.
   package var edits: [String] = []

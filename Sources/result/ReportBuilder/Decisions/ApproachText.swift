@@ -53,12 +53,13 @@ struct ApproachText: Sendable {
       ? "\(first) writes, \(reads[0]) reads" : "CP or AP by operation"
   }
 
-  /// The main cost of the leading decision, as a sentence.
-  var price: String? {
-    let cost = explained.first { $0.phrase != nil }?.costs.first
-    return cost.map {
-      "The trade-off is that \(English.lowercasingFirst(Sentences.first(prose.full($0))))"
-    }
+  /// The one or two decisions with the worst consequence.
+  var leading: [DecidingFact] { approach.facts.leading.groups(by: \.option).map { $0[0] } }
+
+  /// Each deciding fact, with the option that it rules out.
+  var reasons: [String] {
+    DistinctTexts.merged(
+      unique(approach.facts.map { "\($0.reason) That rules out \($0.ruledOut)." }))
   }
 
   // MARK: Decisions
@@ -71,13 +72,21 @@ struct ApproachText: Sendable {
       case .simplest: (.simplest, "No requirement calls for more.")
       }
     }
+    // If the replication is all that decides, the default report names its alternative too.
+    let leads =
+      decision.aspect == .replication
+      && approach.facts.allSatisfy { $0.option == decision.option.id }
+    let alternative = leads ? [decision.alternative].compactMap(\.self) : []
     return .init(
       aspect: decision.aspect, topic: decision.topic.id, option: decision.option.id,
       title: MarkdownText.fragment(decision.option.title), subjects: decision.subjects,
       isToImplement: decision.isToImplement, summary: prose.full(decision.summary),
       parameters: decision.parameters, reasons: reasons, alternative: decision.alternative,
       costs: decision.costs.map(prose.full), revisit: decision.revisit.map(prose.full),
-      page: decision.option.recipe.page)
+      page: decision.option.recipe.page,
+      abridged: decision.parameters.map { decision.abridged[$0] ?? $0 }.filter { !$0.isEmpty }
+        + alternative,
+      isDeciding: !decision.facts.isEmpty)
   }
 
   /// The common mechanisms, such as consensus, that this design does not need.

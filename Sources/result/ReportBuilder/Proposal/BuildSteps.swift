@@ -29,26 +29,47 @@ package struct BuildSteps {
   /// The minimum number of lifecycle states that justifies a diagram.
   private static let diagramStates = 4
 
-  package init(_ sections: TargetSections) {
+  /// The part of each line that is printed; `nil` to print all details.
+  private let abridged: [String: String]?
+
+  package init(_ sections: TargetSections, isAbridged: Bool = false) {
     (target, approach) = (sections.target, sections.approach.value.approach)
+    let parts = target.choices.flatMap(\.abridged) + approach.decisions.flatMap(\.abridged)
+    abridged = isAbridged ? Dictionary(parts.map { ($0, $1) }) { $1 } : nil
     choices = target.choices.filter { !Approach.decides($0) }
     schemas = StoreSchema.all(of: target)
     blueprints = BlueprintSections(sections)
-    let groups = choices.filter { $0.page != nil && !$0.steps.isEmpty }.groups {
-      [$0.title] + ($0.outline == nil ? [] : [$0.instruction] + ($0.outline?.decisions ?? []))
-        + ($0.outline?.isWhole == true ? [$0.subject] : [])
+    let groups = choices.filter { $0.page != nil && !$0.steps.isEmpty }.groups { choice in
+      // Outlines that differ only in their subject share a step.
+      let lines = choice.outline.map { [choice.instruction] + $0.decisions } ?? []
+      return [choice.title] + lines.map { $0.replacing("`\(choice.subject)", with: "") }
     }
     func isHard(_ group: [Choice]) -> Bool { group.contains { $0.problem != nil } }
     patterns = groups.filter(isHard) + groups.filter { !isHard($0) }
   }
 
-  var all: [ReportedStep] {
+  /// The steps, each with its abridged instruction.
+  static func steps(_ sections: TargetSections) -> [ReportedStep] {
+    let short = BuildSteps(sections, isAbridged: true).all
+    return zip(BuildSteps(sections).all, short).compactMap { step, short in
+      var step = step
+      let whole = step?.instruction
+      step?.abridged = short?.instruction ?? whole.map(Sentences.first)
+      return step
+    }
+  }
+
+  private func shown(_ lines: [String]) -> [String] {
+    lines.map { abridged?[$0] ?? $0 }.filter { !$0.isEmpty }
+  }
+
+  private var all: [ReportedStep?] {
     let steps =
       [stores] + mechanisms + blueprints.steps.map { Step($0.title, [$0.body]) }
       + patterns.map { $0[0].outline == nil ? step(for: $0) : outline($0) }
       + [transactions, safeguards]
     let migration = target.migration.enumerated().map { "\($0 + 1). \($1)" }.joined(separator: "\n")
-    return (steps + [Step("Migrate in stages", [migration])]).compactMap(\.self)
+    return steps + [Step("Migrate in stages", [migration])]
   }
 
   private func names(_ names: [String]) -> String {
@@ -70,7 +91,7 @@ package struct BuildSteps {
       }
       return Step(
         "\(MarkdownText.fragment(decision.option.title)) for \(names(decision.subjects))",
-        isBuilt ? [] : [bullets(decision.steps)], tests: [decision.test])
+        isBuilt ? [] : [bullets(shown(decision.steps))], tests: [decision.test])
     }
   }
 
@@ -78,6 +99,7 @@ package struct BuildSteps {
 
   private var stores: Step? {
     let tree = SpecTree(target.analysis.facts.file)
+    let schemes = approach.decisions(on: .replication)
     let paragraphs = target.stores.map { store -> String in
       let settings =
         tree?["stores"][store.name]["settings"]?.entries.filter { $0.key != "service" }.compactMap {
@@ -85,16 +107,22 @@ package struct BuildSteps {
           entry.value.text.map { MarkdownText.code("\(entry.key)=\($0)") }
         } ?? []
       let own = target.choices.filter { $0.page == nil && $0.path == ["stores", store.name] }
+      // The approach describes a store that has no product.
+      let name = "**\(MarkdownText.code(store.name))**"
+      let isDescribed =
+        abridged != nil && target.isVendorFree && !store.reason.isEmpty
+        && schemes.contains { $0.subjects.contains(store.name) }
       let sentences =
-        ["**\(MarkdownText.code(store.name))** is \(store.summary).", store.reason]
+        (isDescribed
+          ? [name + store.reason.trimmingPrefix("It")]
+          : ["\(name) is \(store.summary).", store.reason])
         + (settings.isEmpty ? [] : ["Set \(Phrasing.joined(settings))."]) + store.notes
         + own.map(instruction)
       return sentences.filter { !$0.isEmpty }.joined(separator: " ")
     }
-    let schemes = approach.decisions(on: .replication)
     return Step(
       "Set up the \(paragraphs.count == 1 ? "store" : "stores")",
-      paragraphs + schemes.flatMap(\.steps) + [tables] + keyLayouts,
+      paragraphs + shown(schemes.flatMap(\.steps)) + (abridged == nil ? [tables] + keyLayouts : []),
       tests: schemes.isEmpty
         ? ["an acknowledged write can still be read after you stop a node"] : schemes.map(\.test))
   }
@@ -162,24 +190,28 @@ package struct BuildSteps {
   private func outline(_ alike: [Choice]) -> Step? {
     let choice = alike[0]
     guard let outline = choice.outline else { return nil }
-    let steps = choice.steps.enumerated().map { "\($0 + 1). \($1)" }.joined(separator: "\n")
+    let (lines, premise) = (shown(choice.steps), shown(outline.premise))
+    let (rules, decisions) = (shown(outline.rules), shown(outline.decisions))
+    let isNamed = (lines + premise + rules + decisions).contains {
+      $0.contains("`\(choice.subject)")
+    }
+    let steps = lines.enumerated().map { "\($0 + 1). \($1)" }.joined(separator: "\n")
     let record =
       "Write the answers as `steps` of \(MarkdownText.code(choice.subject)), and dsdesign will check them. Until then, nothing about it is checked."
     let closing = [
-      outline.isWhole ? record : nil, example(of: choice),
+      alike.count > 1 && isNamed
+        ? "Do the same for \(names(alike.dropFirst().map(\.subject)))." : nil,
+      outline.isWhole && abridged == nil ? record : nil,
+      abridged == nil ? example(of: choice) : nil,
       outline.isWhole ? blueprints(replacing: choice) : nil,
     ].compactMap(\.self)
     return Step(
       "\(names(alike.map(\.subject))): \(English.lowercasingFirst(MarkdownText.fragment(choice.title))) (outline)",
       [
-        outline.premise.isEmpty ? nil : outline.premise.joined(separator: " "),
-        choice.steps.count == 1 ? choice.steps[0] : steps,
-        outline.rules.isEmpty
-          ? nil
-          : "**Rules:**\(outline.rules.count > 1 ? "\n\n" : " ")\(bullets(outline.rules) ?? "")",
-        bullets(outline.decisions).map {
-          "**You decide:**\(outline.decisions.count > 1 ? "\n\n" : " ")\($0)"
-        },
+        premise.isEmpty ? nil : premise.joined(separator: " "),
+        lines.count == 1 ? lines[0] : steps,
+        bullets(rules).map { "**Rules:**\(rules.count > 1 ? "\n\n" : " ")\($0)" },
+        bullets(decisions).map { "**You decide:**\(decisions.count > 1 ? "\n\n" : " ")\($0)" },
         closing.isEmpty ? nil : closing.joined(separator: " "),
       ], tests: [choice.test])
   }
@@ -209,7 +241,7 @@ package struct BuildSteps {
     }.map { MarkdownText.code($0.name) }
     return names.isEmpty
       ? nil
-      : "Instead of writing the steps yourself, you may be able to use the built-in \(English.list(names, lastSeparator: " or ")) blueprint, which `dsdesign init` describes."
+      : "The \(English.list(names, lastSeparator: " or ")) blueprint of `dsdesign init` may fit."
   }
 
   private func step(for choices: [Choice]) -> Step? {
@@ -223,7 +255,8 @@ package struct BuildSteps {
   /// Merges the instructions for all uses of a pattern. An instruction that applies to only some
   /// subjects is prefixed with their names.
   package func notes(of choices: [TargetDesign.Choice]) -> [String] {
-    let lines = choices.flatMap { choice in choice.steps.map { (subject: choice.subject, text: $0) }
+    let lines = choices.flatMap { choice in
+      shown(choice.steps).map { (subject: choice.subject, text: $0) }
     }
     return lines.groups(by: \.text).map { alike in
       let isNamed = alike.allSatisfy { $0.text.contains(MarkdownText.code($0.subject)) }
@@ -257,7 +290,7 @@ package struct BuildSteps {
       operations.filter(needsDescription).map {
         ProtocolText(operation: $0, blueprints: target.blueprints).markdown
       }, lifecycle: diagram?.withoutUnusedTransitions,
-      tests: ["a crash within a transaction leaves none of its writes"])
+      tests: ["a crash leaves no transaction half done"])
   }
 
   /// Whether the operation needs a description, because neither the spec nor another step gives
@@ -282,9 +315,13 @@ package struct BuildSteps {
         ? graph.item(choice.subject)?.home?.isLedger == true
         : graph.operation(choice.subject).map { $0.writesLedger && $0.calls.isEmpty } == true
     }
-    let routine = choices.filter {
-      !isOnLedger($0) && $0.page == nil && !$0.steps.isEmpty && !isStore($0)
-    }
+    // An outline gives the timeout of its calls.
+    let outlined =
+      abridged == nil ? [] : choices.filter { $0.outline?.isWhole == true }.map(\.subject)
+    let routine = choices.filter { $0.id != "call-timeout" || !outlined.contains($0.subject) }
+      .filter {
+        !isOnLedger($0) && $0.page == nil && !shown($0.steps).isEmpty && !isStore($0)
+      }
     let lines = routine.groups(by: instruction).groups { names($0.map(\.subject)) }.map { alike in
       "\(names(alike[0].map(\.subject))): \(alike.map { instruction($0[0]) }.joined(separator: " "))"
     }
@@ -299,11 +336,12 @@ package struct BuildSteps {
       ] : []
     return Step(
       "Add the routine safeguards", [bullets(sessions + lines + advice)],
-      tests: ["a load test with concurrent and repeated requests leaves the data correct"])
+      tests: ["concurrent and repeated requests leave the data correct"])
   }
 
   private func instruction(_ choice: Choice) -> String {
-    choice.fix.map { Prose(target.analysis).full($0.text) } ?? choice.instruction
+    choice.fix.map { Prose(target.analysis).full($0.text) }
+      ?? shown(choice.steps).joined(separator: " ")
   }
 }
 

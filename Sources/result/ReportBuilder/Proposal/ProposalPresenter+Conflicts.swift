@@ -8,9 +8,9 @@ extension ProposalPresenter {
   /// The conflicts that the design has settled, then the open ones, and then those that it resolves
   /// although no finding reports them.
   var conflicts: [ReportedConflict] {
-    let (prose, settled, open) = (builder.prose, design.resolutions, analysis.choices)
+    let (prose, settled, open) = (builder.prose, design.resolutions, design.openConflicts)
     var all = ReportedConflict.all(settled.map(\.findings) + open, prose: prose, namesKeys: false)
-    let subjects = Set(open.joined().map(\.subject.name))
+    let subjects = Set(analysis.choices.joined().map(\.subject.name))
     let clashes = analysis.clashes.filter { !subjects.contains($0.subject) }.groups { clash in
       clash.requirements + [prose.plain(clash.because)]
         + clash.relaxations.map { prose.plain($0.text) }

@@ -35,10 +35,14 @@ extension ProposalPresenter {
   private var confirmations: [String] {
     let blueprints = BlueprintSections(sections)
     let isQuestion = { (text: String) in text.prefix { $0 != "." }.contains("? ") }
-    let questions = sections.assumptions.filter(isQuestion).map {
+    let abridged = Dictionary(design.choices.flatMap(\.abridged).map { ($0, $1) }) { $1 }
+    let assumptions = sections.assumptions.map {
+      builder.detail == .short ? abridged[$0] ?? $0 : $0
+    }
+    let questions = assumptions.filter(isQuestion).map {
       "**" + $0.replacing("? ", with: "?** ", maxReplacements: 1)
     }
-    let assumed = DistinctTexts.merged(sections.assumptions.filter { !isQuestion($0) }).map {
+    let assumed = DistinctTexts.merged(assumptions.filter { !isQuestion($0) }).map {
       "Confirm: \(English.lowercasingFirst($0))"
     }
     return questions + [blueprints.examples].compactMap(\.self) + assumed + distances

@@ -17,6 +17,7 @@ struct ProposalPresenter: Sendable {
   var analysis: Analysis { builder.analysis }
   var design: TargetDesign { sections.target }
   var isFull: Bool { builder.isFull }
+  var showsPrice: Bool { isFull || design.source.description.constraints?.value.budget != nil }
 
   init?(_ builder: ResultBuilder) {
     guard let sections = builder.sections else { return nil }
@@ -29,7 +30,7 @@ struct ProposalPresenter: Sendable {
     result.verdict = Once {
       var verdict = ordinary.verdict.value
       (verdict.code, verdict.headline) = (
-        ProposalSummary(design).status, Once { sections.headline }
+        ProposalSummary(design).status, Once { sections.headline(showsPrice: showsPrice) }
       )
       return verdict
     }
@@ -50,9 +51,15 @@ struct ProposalPresenter: Sendable {
       context.summary = [paragraph.text]
       return context
     }
-    let problems = unique(design.choices.filter { !$0.isAboutFigures }.compactMap(\.problem))
-    context.clients = SpecGaps(analysis: design.source).clients
-    context.hardParts = byzantineQuorums + DistinctTexts.merged(problems).prefix(builder.limit(6))
+    // Other difficulties appear only if few facts decide the design.
+    let isListed = isFull || report.approach.reasons.count < 2
+    let problems = unique(
+      design.choices.filter { isListed && !$0.isAboutFigures && $0.facts.isEmpty }.compactMap(
+        \.problem))
+    let hasDistance = analysis.description.topology?.value.regions.entries.count ?? 0 > 1
+    context.clients = isFull || hasDistance ? SpecGaps(analysis: design.source).clients : nil
+    context.hardParts = Array(
+      (report.approach.reasons + DistinctTexts.merged(problems)).prefix(builder.limit(4)))
     context.implausibleSizes = design.choices.filter(\.isAboutFigures).compactMap(\.problem)
     context.summary = BlueprintSections(sections).context
     if (context.summary + context.hardParts + context.implausibleSizes).isEmpty {
@@ -60,15 +67,12 @@ struct ProposalPresenter: Sendable {
     }
     context.shortfalls =
       DesignTradeOffs(report, sections).problems + ProposalSummary(design).remedies
+      + analysis.choices.filter { design.isLimitOfNewStore($0[0]) }.compactMap { findings in
+        findings[0].choice.map {
+          "**No design for \(MarkdownText.code(findings[0].subject.name)).** \(builder.prose.full($0.because.withoutPreface))"
+        }
+      }
     return context
-  }
-
-  private var byzantineQuorums: [String] {
-    analysis.facts.graph.stores.filter(\.isLedger).map { store in
-      let count = store.nodes.voters.count
-      return
-        "A node may lie, and tolerating f such nodes takes 3f + 1. The \(count) validators of \(MarkdownText.code(store.name)) tolerate \((count - 1) / 3)."
-    }
   }
 
   private func approach(_ ordinary: ReportedApproach) -> ReportedApproach {
@@ -90,7 +94,7 @@ struct ProposalPresenter: Sendable {
 
   /// The conflicts come first, because the design depends on how they are resolved.
   private var plan: ReportedPlan {
-    var steps = sections.isImpossible ? [] : conflicts.map(\.decision) + BuildSteps(sections).all
+    var steps = sections.isImpossible ? [] : conflicts.map(\.decision) + BuildSteps.steps(sections)
     for index in steps.indices { steps[index].number = index + 1 }
     return ReportedPlan(steps: steps)
   }
@@ -102,8 +106,8 @@ struct ProposalPresenter: Sendable {
       DesignTradeOffs(report, sections).risks + (isFull || isNear ? sections.revisit : [])
     tradeOffs.hasStores = !analysis.description.stores.isEmpty
     tradeOffs.blueprints = BlueprintSections(sections).tradeOffs
-    // Show the cost breakdown only in a full report, or if the spec sets a budget.
-    guard isFull || design.source.description.constraints?.value.budget != nil,
+    // The headline has the price of a design with products.
+    guard isFull || showsPrice && design.isVendorFree,
       let priced = design.isVendorFree ? TargetSections(deploying: report) : sections,
       !priced.target.isVendorFree
     else { return tradeOffs }

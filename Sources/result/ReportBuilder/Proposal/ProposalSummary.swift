@@ -55,12 +55,16 @@ package struct ProposalSummary {
     let isMet = isClear && !rows.isEmpty && problems == 0 && rows.allSatisfy(\.conclusion.holds)
     // A target that has the relaxed requirements back also has their conflicts.
     let conflicts =
-      design.analysis.choices.count - (design.isRestored ? design.resolutions.count : 0)
+      design.openConflicts.count - (design.isRestored ? design.resolutions.count : 0)
     let parts: [String?] = [
-      isMet ? "It meets every requirement." : nil,
-      isMet ? names(keys(.metIf)).map { "The table below gives a condition for \($0)." } : nil,
+      isMet
+        ? "It meets every requirement\(names(keys(.metIf)).map { ", with a condition for \($0)" } ?? "")."
+        : nil,
       names(Array(relaxed)).map { "As a result, it relaxes \($0)." },
-      names(Array(missed)).map { "**It does not meet \($0).**" }
+      names(Array(missed)).map {
+        conflicts > 0
+          ? "**It does not meet \($0).**" : "**dsdesign found no design that meets \($0).**"
+      }
         ?? (problems == 0 ? nil : "**It has \(Phrasing.count(problems, "open problem")).**"),
       conflicts <= 0
         ? nil
@@ -69,7 +73,7 @@ package struct ProposalSummary {
         "These products need an extra protocol for \($0), which the target only outlines."
       }
         ?? names(undecided).map {
-          "You decide the details of \($0), for which the steps below give only an outline."
+          "The steps only outline \($0); you decide the details."
         }
         ?? names(verdict.outlined).map {
           "The design for \($0) is an outline, which dsdesign has not verified."
@@ -133,6 +137,13 @@ package struct ProposalSummary {
 }
 
 extension TargetDesign {
+  /// The conflicts that are left. One that lies in the limits of a store that the design chose is none.
+  var openConflicts: [[Finding]] { analysis.choices.filter { !isLimitOfNewStore($0[0]) } }
+
+  func isLimitOfNewStore(_ finding: Finding) -> Bool {
+    stores.contains { finding.choice?.store == "stores.\($0.name)" }
+  }
+
   var requirementTable: RequirementTable {
     RequirementTable(analysis, relaxed: relaxed.map(\.result))
   }

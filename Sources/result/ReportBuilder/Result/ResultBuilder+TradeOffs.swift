@@ -14,7 +14,7 @@ extension ResultBuilder {
   /// prices.
   private func rejected(_ sections: TargetSections) -> [String] {
     let target = sections.target
-    let showsPrice = isFull || target.source.description.asksForPrice
+    let showsPrice = isFull || target.source.description.constraints?.value.budget != nil
     return zip(target.alternatives, sections.rejected).filter { other, _ in
       showsPrice || !other.score.differsOnlyInPrice(from: target.score)
     }.map(\.1)

@@ -51,7 +51,9 @@ package struct TargetSections: Sendable {
   var isImpossible: Bool { target.isProposal && !target.obstacles.isEmpty }
 
   /// The first sentences of a report on a system that has no architecture yet.
-  package var headline: Headline {
+  ///
+  /// - Parameter showsPrice: Whether to name the products of the design and their price.
+  package func headline(showsPrice: Bool) -> Headline {
     let name = analysis.description.system.value.name.value
     if let instruction = SpecGaps(analysis: target.source).instruction {
       return Headline(system: name, conclusion: "incomplete", reasons: [instruction])
@@ -65,26 +67,32 @@ package struct TargetSections: Sendable {
     let products =
       target.noProductReason.map {
         "**No product in the catalog implements it, so its stores have none.** \($0)"
-      } ?? (target.isVendorFree ? nil : deployment)
+      } ?? (target.isVendorFree || !showsPrice ? nil : deployment)
+    func joined(_ clauses: [String]) -> String {
+      clauses.joined(separator: clauses.contains { $0.contains(", and ") } ? "; " : ", and ")
+    }
+    let leading = approach.value.leading.prefix(patterns.blueprints.isEmpty ? 2 : 1)
+    let clauses = patterns.blueprints.map { "use \($0)" } + leading.map(\.advice)
+    let price = leading.isEmpty ? nil : "In return, \(joined(unique(leading.map(\.price))))."
     return Headline(
-      system: name, conclusion: "use \(mechanisms)\(stance)",
-      reasons: [condition].compactMap(\.self) + open
-        + [approach.value.price, products].compactMap(\.self))
+      system: name,
+      conclusion: (clauses.isEmpty ? "use \(mechanisms)" : joined(clauses)) + stance,
+      reasons: [price, condition].compactMap(\.self) + open + [products].compactMap(\.self))
   }
 
   /// The products and their price, as a sentence.
   var deployment: String {
     let cost = CostEstimate.rangeText(target.score.cost.total, after: "about ")
-    return "On \(products), it costs \(cost) a month"
+    return "On \(products), its stores and servers cost \(cost) a month at list prices"
       + target.score.cost.proviso(in: analysis.description) + "."
   }
 
   private var condition: String? {
     switch target.resolutions.count {
     case 0: nil
-    case 1: "Your requirements conflict, and this design takes the recommended option."
+    case 1: "Your requirements conflict, and this design assumes the first option of step 1."
     case let count:
-      "Your requirements have \(count) conflicts, and this design takes the recommended options."
+      "Your requirements have \(count) conflicts, and this design assumes the first option of each."
     }
   }
 
@@ -322,7 +330,7 @@ package struct TargetSections: Sendable {
         "Make the edits of the options that you choose. Then run \(MarkdownText.code("dsdesign design \(fileName)")) to get the target spec of this design."
     }
     return
-      "\(MarkdownText.code("dsdesign design \(fileName)")) prints the target spec\(target.isVendorFree && target.noProductReason == nil ? " with a product for each store" : ""). Add `--format sql` for the schema and \(target.blueprints.isEmpty ? "the condition of each write" : "every procedure")."
+      "\(MarkdownText.code("dsdesign design \(fileName)")) prints the target spec\(target.noProductReason == nil ? " and its price" : ""), or SQL with `--format sql`."
       + (target.keepsLayout ? "" : " It cannot keep the aliases, comments and layout of your file.")
   }
 }
