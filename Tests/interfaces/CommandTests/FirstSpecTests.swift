@@ -124,7 +124,7 @@ import Testing
       return try Tool.run("analyze", "-", "--fail-on", "medium", input: spec)
     }
     let assumed = try analyze("")
-    #expect(assumed.code == 0 && assumed.output.contains("assumes that they are in every region"))
+    #expect(assumed.code == 0 && assumed.output.contains("are assumed to be in every region"))
     #expect(try analyze("from: [a, b]").code == 1)
   }
 

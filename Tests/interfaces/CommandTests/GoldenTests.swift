@@ -70,7 +70,7 @@ import TestScale
     let report = try Tool.run("analyze", example, "--evidence", "quick").output
     let patterns = [
       #/Analysis\n\n(.*)/#, #/(?s)\n(\| requirement.*?)\n\n/#,
-      #/(?s)\n(\*\*`db` loses .*?)\n\nThese figures/#,
+      #/(?s)\n(\*\*`db` loses .*?)\n\n`dsdesign bench/#,
     ]
     let excerpt = try patterns.map { try #require(report.firstMatch(of: $0)).output.1 }
     let quoted = excerpt.joined(separator: "\n\n")

@@ -16,7 +16,7 @@ import Testing
       let text = spec(
         "operations:", "  post:", "    writes: [posts]", "    rate: 100/s", "    \(key): \(count)")
       let output = try Tool.run("analyze", "-", "--evidence", "none", input: text).output
-      return try #require(output.firstMatch(of: /It is planned for .*/)).output
+      return try #require(output.firstMatch(of: /is planned for .*/)).output
     }
     #expect(try report(count) == report("20000"))
   }

@@ -11,6 +11,9 @@ import Testing
 @Suite struct BenchmarkTests {
   private static let fixtures = URL(fileURLWithPath: #filePath + "/../../../Fixtures").standardized
 
+  /// A hot key is compared only in a proposal that splits it.
+  private static let sampledTopics = Set(ComparisonTopic.allCases).subtracting([.hotKey])
+
   private func text(_ name: String) throws -> String {
     try String(contentsOf: Self.fixtures.appending(path: "\(name).yaml"), encoding: .utf8)
   }
@@ -72,9 +75,10 @@ import Testing
   @Test func `the simpler option of every comparison wins if nothing needs more`() throws {
     let source = EvidenceSource(Report(try analyze(try text("decisions/simple-options")).analysis))
     let all = source.comparisons(depth: .quick, all: true).comparisons
-    #expect(Set(all.filter(\.rows[0].isChosen).map(\.topic)) == Set(ComparisonTopic.allCases))
+    #expect(Set(all.filter(\.rows[0].isChosen).map(\.topic)) == Self.sampledTopics)
+    #expect(source.comparisons(depth: .quick).comparisons.allSatisfy { !$0.rows[0].isChosen })
     #expect(
-      source.comparisons(depth: .quick).comparisons.contains {
+      all.contains {
         $0.verdict.hasPrefix("The data_loss requirement is met without synchronous replication")
       })
   }
@@ -82,7 +86,7 @@ import Testing
   @Test func `the summary has every decision, and fits one screen`() throws {
     let planner = try EvidenceSource.sample(seed: 1).planner(depth: .quick)
     let all = ComparisonTopic.allCases.compactMap { planner.comparison(of: $0) }
-    #expect(Set(all.map(\.topic)) == Set(ComparisonTopic.allCases))
+    #expect(Set(all.map(\.topic)) == Self.sampledTopics)
     let lines = DecisionSummary.table(all).text(width: 80).split(separator: "\n")
     #expect(lines.count < 24 && lines.allSatisfy { $0.count <= 80 && !$0.contains("–") })
   }
@@ -110,10 +114,9 @@ import Testing
     #expect(comparison.rows[0].isInUse && comparison.setup.contains("assumed to be 20 ms away"))
   }
 
-  @Test func `a system without requirements has only the benchmark of its leading decision`() throws
-  {
+  @Test func `a system without requirements has no benchmark`() throws {
     let spec = try text("decisions/consensus").replacing(/\nrequirements: .*/, with: "")
-    #expect(try comparisons(spec).map(\.topic) == [.replication])
+    #expect(try comparisons(spec).isEmpty)
   }
 
   /// The figures of each option, by its title, in the first comparison of a new system.
@@ -125,12 +128,14 @@ import Testing
   }
 
   @Test func `a failover takes about as long as its timeout`() throws {
-    let rows = try figures("data: {x: {}}\noperations: {put: {writes: [x]}}")
+    let rows = try figures(
+      "data: {x: {}}\noperations: {put: {writes: [x], requirements: {survive: zone, recovery_time: 10s}}}"
+    )
     #expect(
       rows.map(\.title).joined().contains(
-        /standby, a timeout of 30 s.*Raft, 2 of 3, a timeout of 30 s/))
+        /standby, a timeout of 30 s.*Raft, 2 of 3, a timeout of 1 s/))
     #expect(
-      (30_000...35_000).contains(rows[0].values[0]) && (27_000...33_000).contains(rows[1].values[0])
+      (30_000...35_000).contains(rows[0].values[0]) && (700...1_500).contains(rows[1].values[0])
     )
   }
 
@@ -145,9 +150,37 @@ import Testing
       operations: {put: {service: agents, writes: [x]}}
       """)
     #expect(rows.map(\.title) == ["All-to-all heartbeats", "SWIM"])
-    #expect(abs(rows[0].values[2] - 500) < 25 && rows[1].values[2] < 3)
+    #expect(abs(rows[0].values[1] - 500) < 25 && rows[1].values[1] < 3)
     // The suspicion timeout is 12 s.
     #expect(rows.allSatisfy { (10_000...20_000).contains($0.values[0]) })
+  }
+
+  @Test func `one row commits an update for each lock time, and split rows commit all`() throws {
+    let rows = try figures(
+      """
+      data: {stock: {class: inventory, items: 1, invariants: [non-negative]}}
+      operations: {take: {rate: 2000/s, writes: {stock: {update: decrement}}}}
+      """)
+    // A commit holds the row for 6.5 ms, and the queue takes one more second of the ten that are simulated.
+    #expect(abs(rows[0].values[0] - (1 - 1.1 / 0.0065 / 2_000)) < 0.01)
+    #expect(rows[1].values[0] == 0 && rows[1].values[1] < 13 && rows[1].values[2] > 2_000 * 0.0065)
+  }
+
+  @Test func `last write wins undoes half of the concurrent deletes, and remove wins none`() throws
+  {
+    let spec = """
+      dsdesign: 1
+      system: Test
+      topology: {regions: {e: [a, b, c], w: [a, b, c]}, links: [{between: [e, w], rtt: 80ms}]}
+      requirements: {on_partition: continue}
+      data: {sessions: {class: session}}
+      operations:
+        touch: {from: [e, w], writes: [sessions]}
+        leave: {from: [e, w], writes: {sessions: {update: delete}}}
+      """
+    let rows = try #require(try comparisons(spec).first).rows
+    let undone = rows.compactMap { $0.figures[0]?.value }
+    #expect(abs(undone[0] - 0.5) < 0.05 && undone[1] == 0 && rows[1].isChosen)
   }
 
   @Test func `only a coordinator with a log finishes its transactions`() throws {
@@ -162,7 +195,9 @@ import Testing
       """)
     #expect(
       rows.map(\.title) == ["Two-phase commit without a coordinator log", "Two-phase commit"])
-    #expect(rows.map(\.values[1].isFinite) == [false, true] && rows[0].values[0] > 0)
+    #expect(
+      rows.map(\.values[1].isFinite) == [false, true]
+        && rows.map { $0.values[0] > 0 } == [true, false])
   }
 
   @Test func `a fix of a store's failover timeout is benchmarked`() throws {
@@ -190,7 +225,8 @@ import Testing
     let result = try analyze(try text("designs/outgoing-webhooks"))
     let evidence = EvidenceSource(Report(result.analysis)).comparisons(depth: .quick)
     #expect(!evidence.comparisons.flatMap(\.rows).contains { $0.isInUse })
-    let section = try #require(ReportedEvidence(evidence, file: "system.yaml").markdown())
+    let section = try #require(
+      ReportedEvidence(evidence, file: "system.yaml").markdown(only: [0], concludes: false))
     #expect(try result.report().contains(section))
   }
 }

@@ -8,7 +8,7 @@ import Testing
 /// The table of decisions says what the steps and the choices say.
 struct DecisionTableTests {
   private static func rows(_ report: Report) throws -> [String: [String]] {
-    let rows = try Sample.short(report).split(separator: "\n").map {
+    let rows = try Sample.failures(report).split(separator: "\n").map {
       $0.dropFirst(2).dropLast(2).split(separator: " | ").map(String.init)
     }
     let titles = DesignTopic.allCases.map(\.title)
@@ -94,7 +94,8 @@ struct DecisionTableTests {
       text.contains("**Consensus replication** for `db`.") && text.contains("needs 2 of 3"),
       "\(text)")
     #expect(
-      text.contains("- **Consensus replication.** Each write") && text.contains("Revisit this if"))
+      text.contains("- **Consensus replication.** Each write") && !text.contains("Revisit this if"))
+    #expect(try Sample.failures(report).contains("Revisit this if"))
   }
 
   @Test(arguments: ["cache", "[cache, broker]"], ["", ", reads_from: cache"])

@@ -43,7 +43,7 @@ struct OneDesignTests {
     let shop = try sample(
       "\(Self.oneRegion)\ndata: {orders: {class: order}}\noperations: {buy: {rate: 5/s, writes: [orders]}}"
     )
-    #expect(try proposal(on: shop.text).contains("(3 nodes)"))
+    #expect(try proposal(on: shop.text).contains("a primary in `eu/a` and 2 standbys"))
     #expect(try shop.result.design().notes.markdown.contains("has 2 nodes instead of 3"))
   }
 
@@ -59,9 +59,9 @@ struct OneDesignTests {
         like: {from: [x, y, z], writes: {likes: {update: increment}}, rate: 5/s}
         show: {from: [x, y, z], reads: [likes], rate: 50/s}
       """)
-    #expect(counter.result.verdict.contains("It meets every requirement."))
+    #expect(counter.result.verdict.contains("It meets every requirement"))
     #expect(counter.report[at: "verdict"] == ["status": "complete", "approved": true])
-    #expect(try counter.result.design().notes.markdown.contains("It meets every requirement."))
+    #expect(try counter.result.design().notes.markdown.contains("It meets every requirement"))
   }
 
   @Test func `staying available in one region takes an AP design`() throws {

@@ -138,12 +138,13 @@ struct ProposalLaws {
     let proposal = try Self.designs[seed].get()
     let (report, json) = (proposal.markdown, proposal.json)
     let isMissed = json[at: "requirements"].list.contains { $0[at: "result"] == "not-met" }
-    #expect(report.contains(/\*\*It does not meet `|it relaxes `/) == isMissed)
+    #expect(
+      report.contains(/\*\*It does not meet `|no design that meets `|it relaxes `/) == isMissed)
     #expect(
       report.contains(/\| \*\*not met\*\* \| (?!It conflicts with)/)
-        == report.contains("**It does not meet `"))
+        == report.contains(/\*\*It does not meet `|no design that meets `/))
     #expect(
-      report.contains(/only an outline\.|is an outline, which/)
+      report.contains(/steps only outline|is an outline, which/)
         == proposal.target.text.contains("outline: "))
     #expect(
       !report.contains("It meets every requirement.") || json[at: "verdict"][at: "approved"] == true
@@ -158,7 +159,9 @@ struct ProposalLaws {
       proposal.target.result.findings.filter { $0.rule.severity >= .high }, proposal.markdown
     )
     #expect(serious.map(\.rule.id).filter { !report.contains("`\($0)`") } == [], "\(report)")
-    #expect(serious.isEmpty || report.contains(/open problem|\*\*It does not meet `/))
+    #expect(
+      serious.isEmpty
+        || report.contains(/open problem|no design that meets `|\*\*It does not meet `/))
   }
 
   @Test(arguments: seeds) func `every decision in JSON is that of the target`(seed: Int) throws {

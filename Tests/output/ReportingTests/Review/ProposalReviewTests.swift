@@ -51,7 +51,7 @@ import Testing
     #expect(
       review.components(separatedBy: "\n\n")[3].hasSuffix(
         lines[0].replacing("**", with: "", maxReplacements: 2)))
-    #expect(lines[0].contains("PostgreSQL"))
+    #expect(!lines[0].contains("$") && proposal.contains("PostgreSQL"))
     #expect(!review.contains("\n\n\n"))
   }
 
