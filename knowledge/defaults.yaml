@@ -80,14 +80,9 @@ flush-time:
   field: stores.NAME.latency.flush
 store-time:
   value: 0.5ms
-  meaning: Median processing time in a store for one simple read or write, excluding flush and network time.
-  basis: planning
-  field: stores.NAME.latency
-memory-time:
-  value: 0.1ms
   meaning: >-
-    Median processing time in an in-memory store for one simple command. It is also the service's own time for a request
-    that uses nothing but memory.
+    Median processing time in a store for one simple read or write, excluding flush and network time. An in-memory store,
+    and a service that uses only memory, take a fifth of it.
   basis: planning
   field: stores.NAME.latency
 object-store-time:

@@ -67,18 +67,20 @@ final class AccessLatency: Sendable {
   }
 
   /// Returns a latency distribution with the assumed median for `key` and the assumed tail latency.
-  private func typical(_ key: AssumedValues.Key) -> LatencyTerm {
-    let median = assumed.milliseconds(key)
+  private func typical(_ key: AssumedValues.Key, isInMemory: Bool = false) -> LatencyTerm {
+    let median = assumed.median(key, isInMemory: isInMemory)
     let tail = max(1, assumed[.tailFactor])
     return table.part(
       .percentiles([
         .init(quantile: 0.5, milliseconds: median),
         .init(quantile: 0.99, milliseconds: median * tail),
-      ]), keys: AssumedKeySet([key, .tailFactor]))
+      ]), keys: AssumedKeySet([isInMemory ? .storeTime : key, .tailFactor]))
   }
 
-  private func stated(_ model: DelayModel?, else key: AssumedValues.Key) -> LatencyTerm {
-    model.map(specified) ?? typical(key)
+  private func stated(_ model: DelayModel?, else key: AssumedValues.Key, isInMemory: Bool = false)
+    -> LatencyTerm
+  {
+    model.map(specified) ?? typical(key, isInMemory: isInMemory)
   }
 
   /// Returns the latency for a duration in the spec. If the spec gives only one percentile, the
@@ -95,7 +97,7 @@ final class AccessLatency: Sendable {
 
   /// The processing time of the service that runs an operation.
   func work(of service: ServiceShape, on route: Route) -> LatencyTerm {
-    stated(service.latency, else: route.isInMemory ? .memoryTime : .serviceTime)
+    stated(service.latency, else: .serviceTime, isInMemory: route.isInMemory)
   }
 
   /// Returns the latency of a service call, which is the round trip plus the response time.
@@ -169,7 +171,7 @@ final class AccessLatency: Sendable {
     }
     var time = stated(
       accessProtocol.isWrite ? shape.write : shape.read,
-      else: shape.isObjectStore ? .objectTime : shape.isInMemory ? .memoryTime : .storeTime)
+      else: shape.isObjectStore ? .objectTime : .storeTime, isInMemory: shape.isInMemory)
     if isStatement, accessProtocol != .localWrite, accessProtocol != .quorumWrite {
       guard let leader = leader(shape, nodes, near: place) else { return nil }
       return table.sum(hop(place, leader.place), time)

@@ -19,7 +19,6 @@ public struct AssumedValues: Sendable {
     case linkLoss = "link-loss"
     case flush = "flush-time"
     case storeTime = "store-time"
-    case memoryTime = "memory-time"
     case objectTime = "object-store-time"
     case serviceTime = "service-time"
     case tailFactor = "tail-factor"
@@ -63,7 +62,6 @@ public struct AssumedValues: Sendable {
       case .linkLoss: 0.0001
       case .flush: 0.002
       case .storeTime: 0.0005
-      case .memoryTime: 0.0001
       case .objectTime: 0.05
       case .serviceTime: 0.001
       case .tailFactor: 5
@@ -121,6 +119,11 @@ public struct AssumedValues: Sendable {
 
   func milliseconds(_ key: Key) -> Double { self[key] * 1000 }
 
+  /// The median processing time in milliseconds. Work in memory takes a fifth of a store's time.
+  func median(_ key: Key, isInMemory: Bool) -> Double {
+    isInMemory ? milliseconds(.storeTime) / 5 : milliseconds(key)
+  }
+
   func duration(_ key: Key) -> Duration { .nanoseconds(Int64((self[key] * 1e9).rounded())) }
 
   /// Parses a quantity that is written in the notation of a spec.
@@ -148,7 +151,5 @@ public struct AssumedValues: Sendable {
 
 extension StoreNode {
   /// The assumed processing time of a request.
-  var typicalTime: AssumedValues.Key {
-    isObjectStore ? .objectTime : isInMemory ? .memoryTime : .storeTime
-  }
+  var typicalTime: AssumedValues.Key { isObjectStore ? .objectTime : .storeTime }
 }

@@ -92,8 +92,8 @@ public struct SimulationInputs: Sendable {
   }
 
   /// The assumed distribution for `key`, given by its median and 99th percentile.
-  func typical(_ key: AssumedValues.Key) -> DelayModel {
-    let median = assumed.milliseconds(key)
+  func typical(_ key: AssumedValues.Key, isInMemory: Bool = false) -> DelayModel {
+    let median = assumed.median(key, isInMemory: isInMemory)
     return .percentiles([
       .init(quantile: 0.5, milliseconds: median),
       .init(quantile: 0.99, milliseconds: median * max(1, assumed[.tailFactor])),

@@ -157,7 +157,9 @@ public struct StoreInputs: Sendable {
   public func work(writing: Bool) -> LinkLatency {
     let latency = node.value.latency?.value
     let stated = (writing ? latency?.write : latency?.read)?.value.delayModel.map(completed)
-    let model = (try? LatencyDistribution(stated ?? inputs.typical(node.typicalTime))) ?? .zero
+    let model =
+      (try? LatencyDistribution(
+        stated ?? inputs.typical(node.typicalTime, isInMemory: node.isInMemory))) ?? .zero
     let median = model.milliseconds(atQuantile: 0.5)
     // Estimate the standard deviation from the 99th percentile, which is 2.33 deviations above the
     // median of a normal distribution.
