@@ -311,7 +311,7 @@ options:
     title: PN-counter (CRDT)
     decisive:
       - harm: violation
-        because: Several replicas change $subject at once, and each change must count.
+        because: Several replicas change $subject concurrently, and each change must count.
         rules_out: last write wins
         do: count $subject with a PN-counter
         price: each replica keeps counts for all the others
@@ -498,7 +498,7 @@ options:
     title: Observed-remove set (OR-Set)
     decisive:
       - harm: violation
-        because: Several replicas change $subject at once, and each change must count.
+        because: Several replicas change $subject concurrently, and each change must count.
         rules_out: last write wins
         do: merge $subject as an OR-Set
         price: removals leave tombstones
@@ -577,7 +577,7 @@ options:
     title: Observed-remove map
     decisive:
       - harm: violation
-        because: Several replicas change $subject at once, and each change must count.
+        because: Several replicas change $subject concurrently, and each change must count.
         rules_out: last write wins
         do: merge $subject field by field, as an observed-remove map
         price: each field carries a version vector
@@ -645,7 +645,7 @@ options:
     decisive:
       - if: classed
         harm: violation
-        because: Several replicas change $subject at once, and each change must count.
+        because: Several replicas change $subject concurrently, and each change must count.
         rules_out: last write wins
         do: keep concurrent values of $subject in a multi-value register
         price: every reader must merge them
@@ -721,7 +721,7 @@ options:
     title: Sequence CRDT
     decisive:
       - harm: violation
-        because: Several replicas change $subject at once, and each change must count.
+        because: Several replicas change $subject concurrently, and each change must count.
         rules_out: last write wins
         do: merge the edits of $subject with a sequence CRDT
         price: the history of the edits is kept
@@ -783,7 +783,7 @@ options:
     title: Tree CRDT with a move log
     decisive:
       - harm: violation
-        because: Several replicas change $subject at once, and each change must count.
+        because: Several replicas change $subject concurrently, and each change must count.
         rules_out: last write wins
         do: merge $subject as a tree CRDT
         price: a log of the moves is kept
@@ -833,7 +833,7 @@ options:
     title: Application-level merge
     decisive:
       - harm: violation
-        because: Several replicas change $subject at once, and each change must count.
+        because: Several replicas change $subject concurrently, and each change must count.
         rules_out: last write wins
         do: merge concurrent values of $subject in the application
         price: every reader must handle several values

@@ -887,7 +887,7 @@
         - harm: overload
           rules_out: a single transaction
           do: run $subject in chunks with a checkpoint
-          price: readers see a run half done
+          price: readers see a partially completed run
       test: ["a run that you kill halfway resumes at its checkpoint, and handles each row once"]
       phrase: a checkpointed batch
       summary: The job commits a chunk of rows at a time, with its position.

@@ -169,7 +169,7 @@
         - harm: violation
           rules_out: progress that is only in memory
           do: run $subject as a saga with compensations, and record each step
-          price: others can see a request half done
+          price: others can see a partially completed request
       test: [a crash or a rejection at any step ends with every step done or compensated]
       summary: The operation records its progress, calls each service in turn, and compensates after a rejection.
       parameters: &resumed ["Each call has an idempotency key, and a job resumes a saga that has not moved for $age."]
@@ -404,7 +404,7 @@
           because: $subject can lose the outcome of its call in a crash or a timeout, and $callee takes no idempotency key.
           rules_out: a blind retry
           do: record each call to $callee instead of retrying it blindly
-          price: an unknown outcome needs a lookup or a person
+          price: an unknown outcome needs a lookup or an operator
       test: ["a timeout causes no second call, and the attempt is resolved or reported"]
       summary: The operation records the attempt before the call, and never repeats a call whose outcome is unknown.
       supported: [{if: "!is_repeatable", strength: weak, why: "The callee takes no idempotency key, so a call is not retried after a timeout."}]
@@ -513,7 +513,7 @@
           because: The steps of $subject share no transaction, so a crash can leave some of them done.
           rules_out: progress that is only in memory
           do: run $subject as a saga with compensations, and record each step
-          price: others can see a request half done
+          price: others can see a partially completed request
       test: ["a crash after any step is resumed, and no call takes effect twice"]
       summary: Each call is recorded before it is made, and keeps its key across attempts.
       supported: [{if: "true", strength: moderate, why: No transaction spans several services.}]

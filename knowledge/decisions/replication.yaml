@@ -860,13 +860,13 @@ options:
         because: No write of $durable may be lost with a region.
         rules_out: a commit within one region
         do: commit each write by consensus across $regions
-        price: each write waits $trip for another region, and a region that is cut off cannot write
+        price: each write waits $trip for another region, and an isolated region cannot write
       - if: trip
         harm: region-loss
         because: $subject must keep one order of writes after the loss of a region.
         rules_out: a majority within one region
         do: commit each write by consensus across $regions
-        price: each write waits $trip for another region, and a region that is cut off cannot write
+        price: each write waits $trip for another region, and an isolated region cannot write
       - if: [remote, home]
         harm: region-loss
         because: $subject must survive the loss of $home, but may lose its latest writes.
