@@ -51,7 +51,7 @@ package struct TargetDesign: Sendable {
   /// The vendor-free design that the products implement. Its reasons depend on no product, and its
   /// stores are the algorithms that the benchmarks simulate.
   package internal(set) var reference: (analysis: Analysis, approach: Approach)?
-  var lazyGrowth = Once<GrowthLimit?> { nil }
+  var growthUpTo: @Sendable (Double) -> GrowthLimit? = { _ in nil }
   private var lazyScore: Once<Score>!
 
   init(analysis: Analysis) {
@@ -72,7 +72,12 @@ package struct TargetDesign: Sendable {
   /// How far the design scales; `nil` if it was not searched for, or if the spec states no load.
   ///
   /// - Complexity: The first call runs several analyses.
-  package var growth: GrowthLimit? { lazyGrowth.value }
+  package var growth: GrowthLimit? { growthUpTo(.infinity) }
+
+  /// The same, if the design must change by this load multiple. This takes fewer analyses.
+  package func growth(breakingBy factor: Double) -> GrowthLimit? {
+    growthUpTo(factor).flatMap { $0.breaksAt == nil ? nil : $0 }
+  }
 
   package var blueprints: [BlueprintDesign] { obstacles.isEmpty ? analysis.blueprints : [] }
 

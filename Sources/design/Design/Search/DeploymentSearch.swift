@@ -95,7 +95,10 @@ enum DeploymentSearch {
     // Estimate no growth limit if the spec uses blueprints, because the capacity model does not
     // know their limits.
     if input.spec.uses.isEmpty {
-      design.lazyGrowth = Once { [winner] in GrowthLimit(of: winner, input) }
+      let known = Memo<Double, GrowthLimit?>()
+      design.growthUpTo = { [winner] most in
+        known.value(for: most) { GrowthLimit(of: winner, input, upTo: most) }
+      }
     }
     design.searched = (search.candidates.count, search.isExhausted)
     return design

@@ -21,13 +21,15 @@ package struct GrowthLimit: Sendable {
   /// The limit on the analyses that look for a successor.
   private static let analysisLimit = 16
 
+  /// Tries the load multiples up to `most`, and searches for a successor only if that is infinite.
   /// Returns `nil` if the spec states no load.
-  init?(of winner: Candidate, _ input: DesignInput) {
+  init?(of winner: Candidate, _ input: DesignInput, upTo most: Double) {
     guard input.scaled(by: 2) != SpecTree(input.analysis.facts.file) else { return nil }
     var broken: (input: DesignInput, candidate: Candidate)?
     let quota = Workload(winner.sketch.tree, input).flatMap(Self.tightestQuota)
-    var open = Self.factors.prefix { $0 <= quota?.headroom ?? .infinity }
-    let beyondQuota = Self.factors.dropFirst(open.count).first
+    let factors = Self.factors.prefix { $0 <= most }
+    var open = factors.prefix { $0 <= quota?.headroom ?? .infinity }
+    let beyondQuota = factors.dropFirst(open.count).first
     while !open.isEmpty {
       let middle = open.startIndex + open.count / 2
       guard
@@ -57,6 +59,7 @@ package struct GrowthLimit: Sendable {
     var best = first
     if winner.score.isBetter(than: best.score) {
       reason = best.score.rejectionReason(preferring: winner.score)
+      guard most == .infinity else { return }
       // Drop the chosen replication schemes, because a higher load may need different ones.
       var larger = larger
       larger.schemes = [:]

@@ -101,9 +101,9 @@ struct ProposalPresenter: Sendable {
 
   private var tradeOffs: ReportedTradeOffs {
     var tradeOffs = ReportedTradeOffs()
-    let isNear = design.growth?.breaksAt ?? .infinity <= ResultBuilder.nearGrowth
+    let growth = isFull ? design.growth : design.growth(breakingBy: ResultBuilder.nearGrowth)
     tradeOffs.limits =
-      DesignTradeOffs(report, sections).risks + (isFull || isNear ? sections.revisit : [])
+      DesignTradeOffs(report, sections).risks + sections.revisit(growth)
     tradeOffs.hasStores = !analysis.description.stores.isEmpty
     tradeOffs.blueprints = BlueprintSections(sections).tradeOffs
     // The headline has the price of a design with products.

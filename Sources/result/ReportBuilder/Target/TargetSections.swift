@@ -297,8 +297,10 @@ package struct TargetSections: Sendable {
   }
 
   /// A paragraph on how far the load can grow before the design must change.
-  package var revisit: [String] {
-    guard let growth = target.growth else { return [] }
+  package var revisit: [String] { revisit(target.growth) }
+
+  func revisit(_ growth: GrowthLimit?) -> [String] {
+    guard let growth else { return [] }
     let holds =
       "No planning figure calls for other products or patterns at up to \(countText(growth.holdsAt)) times the stated rates and sizes."
     guard let factor = growth.breaksAt else { return ["**More load takes more nodes.** \(holds)"] }
