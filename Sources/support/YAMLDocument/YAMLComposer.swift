@@ -23,7 +23,22 @@ package enum YAMLComposer {
       let start = SourceLocation(file: file, span: SourceSpan(start: 0, end: 0))
       return (nil, [Diagnostic("the file is empty", at: start)])
     }
-    return file.bytes.withUnsafeBufferPointer { bytes in
+    let result = parse(file, text, limits: limits)
+    guard result.root == nil, let pairs = SurrogatePairs(file) else { return result }
+    var (root, problems) = parse(pairs.file, text, limits: limits)
+    for index in problems.indices {
+      problems[index].location = problems[index].location.map {
+        SourceLocation(file: file, span: $0.span)
+      }
+    }
+    root = root.map(pairs.restoring)
+    return (root, problems)
+  }
+
+  private static func parse(_ file: SourceFile, _ text: CheckedText, limits: YAMLLimits) -> (
+    root: YAMLNode?, diagnostics: [Diagnostic]
+  ) {
+    file.bytes.withUnsafeBufferPointer { bytes in
       guard let source = EventReader(UnsafeBufferPointer(rebasing: bytes[text.start...])) else {
         return (nil, [Diagnostic("out of memory", at: nil, fileName: file.name)])
       }

@@ -31,3 +31,18 @@ func `invalid text gives a single error with a location`(bytes: [UInt8], error: 
 func `non-ASCII characters that YAML allows are accepted`(text: String) {
   #expect(compose(text).errors.isEmpty)
 }
+
+@Test(arguments: [
+  (#"{"a": "go \ud83d\ude80"}"#, "go 🚀"),
+  (#"{"b": "\ud83d\ude80", "a": '\ud83d\ude80'}"#, #"\ud83d\ude80"#),
+])
+func `an escaped surrogate pair is one character, but only in double quotes`(
+  text: String, value: String
+) {
+  let root = YAMLComposer.compose(SourceFile(name: "f", text: text)).root
+  #expect(root?["a"]?.scalarText == value)
+}
+
+@Test func `an unpaired surrogate is an error`() {
+  #expect(!compose(#"a: "\ud83d""#).errors.isEmpty)
+}
