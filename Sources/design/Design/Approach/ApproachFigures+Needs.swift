@@ -26,8 +26,11 @@ extension ApproachFigures {
     let isRegional =
       writers.contains { $0.plan.requirements.survive?.value == .region }
       && store.nodes.regions.count > 1
-    let crosses = isRegional && store.commitsAcrossRegions
     let home = store.nodes.leader?.region
+    let waitsForOtherRegion =
+      store.value.per == nil && home != nil
+      && Access(store).write.quorum.answers > store.nodes.voters.count { $0.place.region == home }
+    let crosses = isRegional && (store.commitsAcrossRegions || waitsForOtherRegion)
     let recovery = required.compactMap { $0.recoveryTime?.value.inSeconds }.min()
     let faults = required.compactMap { $0.tolerateFaults?.value }.max() ?? 0
     let isHurried = recovery ?? .infinity < Self.standbyFailover
