@@ -61,13 +61,14 @@ extension Assessment {
         && (classAtRisk == nil || classAtRisk == .counter
           || trace.decisive.map { callsOut($0) || $0.kind == .published } == true)
     case .atomicity where witness.isDualWrite:
-      return actors[0].publishes.contains { publication in
-        publication.via != nil
-          || design.consumers[publication.event, default: []].contains { consumer in
-            let written = design.operations[consumer].steps.flatMap(\.writes)
-            return written.isEmpty || written.contains { design.store(of: $0).role != .cache }
-          }
-      }
+      return participants.count > 1
+        || actors[0].publishes.contains { publication in
+          publication.via != nil
+            || design.consumers[publication.event, default: []].contains { consumer in
+              let written = design.operations[consumer].steps.flatMap(\.writes)
+              return written.isEmpty || written.contains { design.store(of: $0).role != .cache }
+            }
+        }
     case .atomicity, .noLostMessage: return true
     case .noLostUpdate:
       return classAtRisk == nil
@@ -92,13 +93,14 @@ extension Assessment {
   /// Whether the violation could be reported for almost any system.
   ///
   /// Any operation with two effects can crash between them. Such a crash is worth reporting only if
-  /// the spec shows that the effects belong together or lists them as steps, if one effect is an
-  /// event that others rely on, or if a retry sees the row's new state and stops early.
+  /// the spec shows that the effects belong together or lists them as steps, if they write two
+  /// databases, if one is an event that others rely on, or if a retry sees the row's new state and stops early.
   private var isTrueOfAnySystem: Bool {
     guard property == .atomicity, !witness.isDualWrite, !isRequired, !actors[0].isSaga else {
       return false
     }
     if witness.group.isWorkflow, witness.retryReturnsEarly { return false }
+    if participants.count(where: { $0.store != nil }) > 1 { return false }
     let parts = (witness.effects.applied + witness.effects.missing).filter { action in
       action.service.map { design.services[$0].isExternal || actors[0].progress != nil }
         ?? action.writes.contains { design.item(of: $0.cell).dataClass != .blob }
@@ -106,6 +108,17 @@ extension Assessment {
     let targets = Set(
       parts.map { $0.service.map(Effect.Target.service) ?? .cell($0.writes[0].cell) })
     return actors[0].listedSteps < 2 || targets.count < 2
+  }
+
+  /// The services and databases in which the partial work has an effect, or lacks one.
+  private var participants: [(service: Int?, store: String?)] {
+    let actions = witness.effects.applied + witness.effects.missing
+    let cells = actions.flatMap(\.writes).map(\.cell).filter {
+      design.isOriginal($0) && design.store(of: $0).isDeclared
+        && design.store(of: $0).role == .sourceOfTruth && design.item(of: $0).dataClass != .blob
+    }
+    return actions.compactMap(\.service).uniqued().map { ($0, nil) }
+      + cells.map { design.store(of: $0).name }.uniqued().map { (nil, $0) }
   }
 
   /// Whether the job that causes the violation already has the usual safeguard: it writes a record
