@@ -11,6 +11,21 @@
       rewrite: assume-topology
       confirm: [The system runs in one region with three zones. Set `topology` if it does not.]
 
+- topic: data-of-other-services
+  for: operation
+  stage: workload
+  when: system.data.exists(d, known(d.owner))
+  asks: How does {operation.name} reach the data of another service?
+  options:
+    call-the-owner:
+      title: A call to each owner
+      summary: Only its owner reads and writes an item, in a store of its own.
+      rewrite: owned-data
+      page: saga
+      problem: ["$subject uses $items, which only $owners may access, so no transaction covers all of it."]
+      build: ["In $subject, call each owner: $parts. Give each service the credentials of its own store only."]
+      test: [each service can change its schema without a change to another]
+
 - topic: assumed-load
   for: system
   stage: workload

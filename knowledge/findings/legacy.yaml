@@ -235,3 +235,43 @@
           shopper-edit: {writes: [shopper], publishes: {ShopperChanged: {to: bus, via: outbox}}}
           copy-in: {consumes: {CustomerChanged: {from: bus, dead_letter: true}}, writes: [shopper], idempotent: true}
           copy-out: {consumes: {ShopperChanged: {from: bus, dead_letter: true}}, writes: [customer], idempotent: true}
+
+- id: owned-data-written-by-another-service
+  title: "Shared database: a service writes data that another one owns"
+  category: constraint-violated
+  severity: medium
+  for: operation
+  let:
+    foreign: operation.writes.filter(d, known(d.owner) && size(d.stores) > 0 && d.owner != operation.service.name)
+  when: known(operation.service) && size(foreign) > 0
+  message: "{operation.name} runs in {operation.service.name}, but writes {names(foreign)}, whose `owner` is another service."
+  why: >-
+    The write bypasses the owner's checks and events. The owner can no longer change its schema or its store without a
+    change to the other service.
+  instead: >-
+    Move the write into an operation of the owner, and call that operation or send it an event. The two changes then
+    commit separately, so they need a saga.
+  decision: which operation of the owner makes the write
+  record: .writes; .calls
+  points: [operation.writes]
+  sources: [{cite: rich18}]
+  milestone: migration
+  examples:
+    caught:
+      - services: {shop: {}, depot: {}}
+        stores: {db: {product: postgresql}}
+        data: {stock: {store: db, owner: depot}}
+        operations: {buy: {service: shop, writes: [stock]}}
+      - services: {shop: {}, till: {}}
+        stores: {db: {product: mysql}, books: {product: mysql}}
+        data: {orders: {store: db, owner: shop}, cash: {store: books, owner: till}}
+        operations: {buy: {service: shop, writes: [orders, cash]}}
+    allowed:
+      - services: {shop: {}, depot: {}}
+        stores: {db: {product: postgresql}}
+        data: {stock: {store: db, owner: depot}}
+        operations: {take: {service: depot, writes: [stock]}}
+      - services: {shop: {}, depot: {}}
+        stores: {db: {product: postgresql}}
+        data: {stock: {store: db}}
+        operations: {buy: {service: shop, writes: [stock]}}

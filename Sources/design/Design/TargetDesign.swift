@@ -101,7 +101,7 @@ package struct TargetDesign: Sendable {
   }
 
   /// The files of the target spec.
-  package var files: [SourceFile] { analysis.facts.file.files }
+  package var files: [SourceFile] { analysis.facts.file.standardFiles }
 
   /// The findings of medium or higher severity that no edit closed.
   package var openFindings: [Finding] { analysis.majorFindings }

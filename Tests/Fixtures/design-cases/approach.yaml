@@ -147,6 +147,22 @@ two services that agree eventually use a saga:
       dispatch: {calls: [stockroom, accounts], invokes: {pack: 1, bill: 1}, requirements: {atomicity: eventual}}
   approach: [saga-orchestration@dispatch]
 
+the data of each owner gets its own store, and a change across them is a saga:
+  spec:
+    services: &three-services {shop: {}, depot: {}, till: {}}
+    data: &three-owners {orders: {class: order, owner: shop}, stock: {class: inventory, owner: depot}, cash: {class: money, owner: till}}
+    operations: {buy: {service: shop, writes: [orders, stock, cash]}}
+  uses: [call-the-owner@buy]
+  approach: [saga-orchestration@buy]
+  target: {data: {orders: {store: shop-db}, stock: {store: depot-db}}}
+
+an all-or-nothing change across owners uses two-phase commit:
+  spec:
+    services: *three-services
+    data: *three-owners
+    operations: {buy: {service: shop, writes: [orders, stock, cash], requirements: {atomicity: all-or-nothing}}}
+  approach: [two-phase-commit@buy]
+
 stated steps that must be atomic get a coordinator:
   spec:
     services: *owners

@@ -82,6 +82,12 @@ struct Events {
           \.store)
       routes[event] = stated.first?.name
       guard routes[event] == nil, let store = table(for: event, sketch) else { continue }
+      // No other service may poll a table of the owner's store.
+      if let owner = sketch.owners[store.name],
+        receivers[event]?.contains(where: { $0.service?.name ?? owner != owner }) == true
+      {
+        continue
+      }
       // A device, state machine engine or ledger has its own event log, so it needs no broker.
       let isOwnLog =
         store.isLedger

@@ -4,6 +4,7 @@ enum Rewrites {
     "assume-topology": Assumptions.topology,
     "assume-load": Assumptions.load,
     "correct-size": Assumptions.correctedSize,
+    "owned-data": OwnedData.rewrite,
     "conditional-transitions": Transitions.rewrite,
     "unguarded": Transitions.unguarded,
     "unreached-states": Transitions.unreached,

@@ -9,7 +9,7 @@ import TextFormatting
 struct StoreMigration {
   private struct Move {
     let item: DataNode
-    let source: StoreNode
+    let source: Node
     /// The new store, as a phrase; `nil` if nothing names one.
     var destination: String?
     /// The copy in that store, if the spec declares one.
@@ -40,6 +40,13 @@ struct StoreMigration {
       isLegacyStage || !marked.isEmpty
       || graph.services.contains { $0.value.legacy?.value == true && !$0.isExternal }
     moves = graph.data.compactMap { item in
+      if item.home == nil,
+        let old = graph.services.first(where: { $0.value.legacy?.value == true && !$0.isExternal }),
+        !item.writers.contains(where: { $0.service === old }), item.owningService != old.name,
+        item.value.derivedFrom.isEmpty, let new = target.analysis.facts.graph.item(item.name)?.home
+      {
+        return Move(item: item, source: old, destination: new.label)
+      }
       guard let store = item.home, item.value.derivedFrom.isEmpty, !store.isCache,
         !store.isInProcess
       else {

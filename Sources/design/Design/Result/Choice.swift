@@ -72,7 +72,8 @@ extension TargetDesign.Choice {
       operations: subject.kind == .operation ? [subject.name] : [], page: recipe.page,
       phrase: recipe.phrase, problem: texts.fill(recipe.problem).first,
       recipe: texts.fill(recipe.build), caveats: texts.fill(recipe.caveats),
-      assumptions: texts.fill(recipe.confirm), isAboutFigures: topic.use?.stage == .workload)
+      assumptions: texts.fill(recipe.confirm),
+      isAboutFigures: topic.use?.stage == .workload && subject.kind != .operation)
     for line in recipe.build + recipe.rules + recipe.caveats where !line.checklist.isEmpty {
       checklist += texts.fill([line]).map { ($0, line.checklist) }
     }

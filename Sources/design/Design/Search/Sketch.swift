@@ -12,6 +12,8 @@ struct Sketch: Sendable {
   var placements: [(name: String, placement: Placement)] = []
   /// The regions that the data of a store must not leave. The list is empty if there is no such limit.
   var permittedRegions: [String: [String]] = [:]
+  /// The service that has each store to itself.
+  var owners: [String: String] = [:]
   /// How the busy rows of each item are split.
   var splits: [String: DecidingFact.Split] = [:]
   var moves: [Variation] = []

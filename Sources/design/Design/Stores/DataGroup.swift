@@ -51,7 +51,12 @@ struct DataGroup {
     }
     for operation in workload.graph.operations {
       for items in operation.isLoader ? [operation.writes] : operation.transactions(workload) {
-        // Items that the spec puts into different stores stay there.
+        // Items that the spec puts into different stores, or gives different owners, stay apart.
+        let owner = operation.service?.name ?? items.lazy.compactMap(\.owningService).first
+        for others in items.filter({ $0.owningService ?? owner != owner }).groups(
+          by: \.owningService)
+        { join(others) }
+        let items = items.filter { $0.owningService ?? owner == owner }
         let first = items.lazy.compactMap(declared).first
         let joinable = items.filter { declared($0) == nil || declared($0) === first }
         // Rows that have a home region cannot share a store with rows that all regions share.
@@ -70,14 +75,20 @@ struct DataGroup {
     }
   }
 
-  /// The only service that accesses the items, if other services reach them by calling it.
-  var owner: String? {
-    let services = users.map(\.service)
-    guard store == nil, let service = services.first ?? nil,
-      services.allSatisfy({ $0 === service }),
-      service.callers.contains(where: { $0.service !== service })
+  /// The service that has the items in a store of its own: their `owner`, the only user if other
+  /// services call it, or the only writer in a system that splits a legacy service.
+  func owner(_ workload: Workload) -> String? {
+    guard store == nil else { return nil }
+    if let named = items.lazy.compactMap(\.owningService).first { return named }
+    guard workload.input.isNew, let service = (writers.first ?? users.first)?.service,
+      writers.allSatisfy({ $0.service === service })
     else { return nil }
-    return service.name
+    let isCalled =
+      users.allSatisfy { $0.service === service }
+      && service.callers.contains { $0.service !== service }
+    let running = workload.graph.services.filter { !$0.isExternal && !$0.operations.isEmpty }
+    let isSplit = running.count > 1 && running.contains { $0.value.legacy?.value == true }
+    return isCalled || isSplit ? service.name : nil
   }
 
   /// Whether the group has tables of a blueprint.

@@ -55,7 +55,7 @@ struct StoreChoice {
   private init(_ workload: Workload, _ tree: SpecTree) {
     self.workload = workload
     groups = DataGroup.all(in: workload)
-    owners = groups.map { workload.input.isNew ? $0.owner : nil }
+    owners = groups.map { $0.owner(workload) }
     var known: [String: [Placement]] = [:]
     guard input.isVendorFree else {
       eligible = groups.map { products(for: $0, remembering: &known) }
@@ -270,7 +270,7 @@ struct StoreChoice {
 
   /// The stores of the system that could also hold a group.
   private func existingStores(for index: Int) -> [StoreNode] {
-    guard groups[index].store == nil else { return [] }
+    guard groups[index].store == nil, owners[index] == nil else { return [] }
     return workload.graph.stores.filter { store in
       let kind = store.product.flatMap { input.catalog.archetype(of: $0.id) }
       return store.isSourceOfTruth && store.value.legacy?.value != true && !store.isLocal
@@ -356,6 +356,7 @@ struct StoreChoice {
       name = sketch.addStore(
         placement, named: group.store?.name, ownedBy: owners[members[0]],
         role: isCopy ? "derived" : nil, workload)
+      sketch.owners[name] = owners[members[0]]
       sketch.permittedRegions[name] =
         group.staysHome(workload) ? group.homes(workload) : group.permittedRegions(workload)
       for item in group.items { assignWriters(of: item, placement, &sketch) }

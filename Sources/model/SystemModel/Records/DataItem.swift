@@ -22,6 +22,7 @@ public struct DataItem: Record {
   package var states: Stated<Lifecycle>?
   package var transient: StatedList<String> = .init()
   package var owner: Stated<Ownership>?
+  package var service: Stated<ServiceName>?
   package var reserves: Stated<DataName>?
   package var key: Stated<String>?
   package var escrow: Stated<Bool>?
@@ -50,6 +51,10 @@ public struct DataItem: Record {
         .consistency, .staleness, .ordering, .atomicity, .survive, .availability, .onPartition,
         .dataLoss, .recoveryTime, .session, .tolerateFaults, .budget,
       ])
+    Field(
+      "owner", \.service,
+      "Service that owns the data. A proposal gives each owner its own store, which other services reach by calling it.",
+      affects: [])
     Field(
       "class", \.dataClass,
       "Kind of data, which determines the impact of losing it or getting it wrong.",
