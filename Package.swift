@@ -58,7 +58,10 @@ let modules: [Target] = [
     module("Benchmarks", ["Parallel", "Simulation"])),
   folder(
     "Sources/model",
-    module("SystemModel", ["JSONDocument", "Parallel", "YAMLDocument"]),
+    // The vocabulary is not in EmbeddedFiles, or any change to the knowledge would rebuild every module.
+    .target(
+      name: "SystemModel", dependencies: ["JSONDocument", "Parallel", "YAMLDocument"],
+      resources: [.embedInCode("Vocabulary/vocabulary.yaml")], swiftSettings: common),
     module("Knowledge", ["Consistency", "Expressions", "SystemModel", algorithms]),
     executable("embed-files", ["YAMLDocument"]),
     .target(name: "EmbeddedFiles", swiftSettings: common, plugins: [.plugin(name: "EmbedFiles")]),

@@ -91,7 +91,7 @@ extension SystemDescription {
         label: "expected keys such as `dsdesign` and `system`", help: beginning)
       return (nil, reader.diagnostics)
     }
-    let merger = UseMerger(root, uses, reportingTo: &reader)
+    let merger = UseMerger(file.standardRoot(for: root), uses, reportingTo: &reader)
     let root = merger.root
     var description = readFields(root, by: &reader)
     description?.expandStores(reportingTo: &reader)

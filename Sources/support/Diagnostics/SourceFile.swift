@@ -19,7 +19,17 @@ public final class SourceFile: Sendable {
   /// The joined files and the offset at which each starts; empty for an ordinary file.
   package let parts: [(file: SourceFile, offset: Int)]
 
+  /// The same spec in the format's own spelling, if the file has another. Edits start from it.
+  package let standard: SourceFile?
+
+  /// Attaches its standard spelling to a file.
+  package init(_ file: SourceFile, standard: SourceFile) {
+    (name, ownBytes, text, parts) = (file.name, file.bytes, "", file.parts)
+    self.standard = standard
+  }
+
   public init(name: String, bytes: [UInt8]) {
+    standard = nil
     self.name = name
     ownBytes = bytes
     text = ""
@@ -29,6 +39,7 @@ public final class SourceFile: Sendable {
   /// Joins several files into one with a single range of byte offsets. By default, the result is
   /// named after the first file.
   package init(joining files: [SourceFile], name: String? = nil) {
+    standard = nil
     var bytes: [UInt8] = []
     parts = files.map { file in
       // The separator gives the end of each file a distinct offset.
@@ -43,6 +54,9 @@ public final class SourceFile: Sendable {
   /// The files that were joined, or only this file if it is an ordinary file.
   package var files: [SourceFile] { parts.isEmpty ? [self] : parts.map(\.file) }
 
+  /// The files in their standard spelling.
+  package var standardFiles: [SourceFile] { (standard ?? self).files }
+
   func part(containing offset: Int) -> (file: SourceFile, offset: Int)? {
     var (low, high) = (0, parts.count - 1)
     guard high >= 0 else { return nil }
@@ -55,6 +69,7 @@ public final class SourceFile: Sendable {
 
   /// Creates a file from a string, for tests and embedded data.
   public init(name: String, text: String) {
+    standard = nil
     self.name = name
     ownBytes = nil
     self.text = text

@@ -100,7 +100,7 @@ let fullDescription = """
       deployment: {platform: cluster, storage: persistent, memory_limit: 2GiB, memory: 1GiB, bounds_memory: true, spread: required, disruption_budget: true, max_unavailable: 1, voters: 3, metadata_replicas: 3, replicates: true, stops_in_minority: true, overlaps: false, singleton: false, stable_identity: true, restarts: true, runs_every: 5m, has_deadline: true, base_backups: true, deletion_protection: true, final_snapshot: true, backup_retention: 7d, holds_dead_letters: false, source_retention: 4d, dead_letter_cycle: false, max_receives: 5, fixed_capacity: false}
     events: {product: kafka, backups: none}
   data:
-    order: {store: orders-db, class: order, type: register, invariants: [unique], conflict: reject, timestamps: hybrid, written_in: [us-east], home: per-item, resident: false, size: 10GB, items: 1000, expires_after: 10m, hottest_key: 10%, pruned: true, states: [open, paid], transient: [open], belongs_to: {data: ledger, state: kept}, reserves: ledger, item_size: 2KB, key: order-id, escrow: false, data_loss: any, keep_for: forever, tombstones: 30d, compression: 2.5, largest_tenant: 20%, outline: [expiry-sweep]}
+    order: {store: orders-db, class: order, type: register, invariants: [unique], conflict: reject, timestamps: hybrid, written_in: [us-east], home: per-item, resident: false, size: 10GB, items: 1000, expires_after: 10m, hottest_key: 10%, pruned: true, states: [open, paid], transient: [open], belongs_to: {data: ledger, state: kept}, reserves: ledger, item_size: 2KB, key: order-id, escrow: false, data_loss: any, keep_for: forever, tombstones: 30d, compression: 2.5, largest_tenant: 20%, owner: checkout, outline: [expiry-sweep]}
     ledger: {states: [kept], invariants: [upper-bound]}
     feed: {stores: [orders-db, events], derived_from: [order]}
   operations:
@@ -172,6 +172,7 @@ let fullDescription = """
     a: {acts_on: [checkout], does: scale, concurrency: 5, backoff: none, floor: true, checks_current_state: once, kill_switch: true, instances: 2, fencing: token}
   practices: {idempotency: true, guarded_writes: true, outbox: true, finishing: false, fencing: true, dead_letters: true, run_limits: true, state_checks: true, cache_clearing: true, own_writes: true, backups: true, restore_tests: false, load_tests: true, retry_deadlines: true}
   questions: {"1": {ask: How large is the team, keys: [team.engineers]}}
+  left_out: ["monitoring: on"]
   accepted_risks:
     - {rule: even-voter-count, subject: orders-db, because: cheap, owner: platform, until: 2026-12-31}
   """

@@ -81,7 +81,7 @@ struct ShorthandTests {
     ("reads: 'a, b'", "[a, b]"), ("qps: 5/s", "`rate`?"),
     ("requirements: {consistency: strong}", "`linearizable`?"),
     ("every: '0 9 * * 1-5'", "`every: 1d`"), ("every: '*/7 * * * *'", "`every: 15m`"),
-    ("writes: [q]", "`data: {NAME: {store: q}}`"), ("lock: q", "`holds`?"),
+    ("writes: [q]", "`data: {NAME: {store: q}}`"), ("lock: q", "`holds: NAME`"),
     ("offline: true", "`requirements: {on_partition: continue}`"),
     ("steps: [{do: a, retries: 3}]", "move it to `operations.NAME.retries`"),
     ("retries: {sleep: 1s}", "accepts attempts, "),

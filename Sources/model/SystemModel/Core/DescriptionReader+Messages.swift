@@ -18,13 +18,16 @@ extension DescriptionReader {
   mutating func reportUnknownWord(_ text: String, at span: SourceSpan, words: [String]) {
     guard shouldReport(text, at: span) else { return }
     let nearest = Aliases.closestMatch(by: text, among: words)
+    let advice =
+      nearest == nil && ["guard", "invariants"].contains(key) ? Aliases.advice(for: text) : nil
     // Omit a long list of allowed values, which would bury the suggested one.
     let others =
       nearest != nil && words.count > 12
       ? "`dsdesign explain \(key)` lists the other values" : "one of: \(commaSeparated(words))"
     report(
       "`\(key)` cannot be '\(clipped(text))'", at: span, label: "not an allowed value",
-      help: suggestion(nearest, others), choices: (key, words, nearest))
+      help: advice ?? suggestion(nearest, others),
+      choices: advice == nil ? (key, words, nearest) : nil)
   }
 
   /// Reports a missing required key.

@@ -25,7 +25,11 @@ struct KeyHints {
     }
     let synonyms = Aliases.synonyms(of: key).compactMap { FieldPlace($0, in: here) }
     if let hint = renamed(synonyms.filter(fits)) ?? advice(for: key) { return hint }
-    let elsewhere = RecordPlace.all.compactMap { FieldPlace(key, in: $0) }
+    // Anywhere else, a requirement would become a guarantee that the analysis trusts.
+    let places = RecordPlace.all.filter {
+      record != Requirements.self || $0.record == Constraints.self || $0.record == DataItem.self
+    }
+    let elsewhere = places.compactMap { FieldPlace(key, in: $0) }
     return moved(elsewhere.filter(accepts)) ?? renamed(similar) ?? renamed(synonyms)
   }
 

@@ -3,12 +3,14 @@ import YAMLDocument
 
 /// Applies edits to the files of a spec, and keeps their comments and style.
 package struct SpecEditor: Sendable {
+  /// The files as the user saved them, and in their standard spelling.
+  private let saved: [SourceFile]
   private let originals: [SourceFile]
   /// The edited text of each file, or `nil` for a file that does not contain a map.
   private var documents: [YAMLEdit?]
 
   package init(_ spec: SourceFile) {
-    originals = spec.files
+    (saved, originals) = (spec.files, spec.standardFiles)
     documents = originals.map(Self.document(of:))
   }
 
@@ -31,7 +33,11 @@ package struct SpecEditor: Sendable {
     zip(originals, files).filter { $0 !== $1 }.map { (old: $0, new: $1) }
   }
 
-  package var textEdits: [TextEdit] { changedFiles.map { TextEdit(from: $0.old, to: $0.new) } }
+  /// The edits to the saved files, which include the standard spelling if anything else changes.
+  package var textEdits: [TextEdit] {
+    changedFiles.isEmpty
+      ? [] : zip(saved, files).filter { $0.bytes != $1.bytes }.map { TextEdit(from: $0, to: $1) }
+  }
 
   /// Decodes the edited spec. Returns `nil` if it has errors.
   ///

@@ -38,11 +38,7 @@ package struct SpecTree: Hashable, Sendable {
 
   /// Parses a spec into its canonical form. Returns `nil` if the file has a syntax error.
   package init?(_ file: SourceFile) {
-    var merger = SpecMerger(file)
-    guard
-      let root = file.parts.isEmpty
-        ? YAMLComposer.compose(file).root : merger.root(limits: .standard)
-    else { return nil }
+    guard let root = (file.standard ?? file).specRoot else { return nil }
     for entry in Self.canonical(root, SystemDescription.syntax).entries {
       if Self.sectionKeys.contains(entry.key) {
         for named in entry.value.entries { self[entry.key][named.key] = named.value }
@@ -62,9 +58,11 @@ package struct SpecTree: Hashable, Sendable {
       + Self.sectionKeys.filter { !self[$0].names.isEmpty }.map { .init($0, self[$0].value) }
   }
 
+  package var value: YAMLValue { .map(entries) }
+
   /// The tree as a file in flow style.
   package func file(named name: String) -> SourceFile {
-    SourceFile(name: name, text: YAMLText.flow(.map(entries)))
+    SourceFile(name: name, text: YAMLText.flow(value))
   }
 
   /// Writes the tree into the text of the spec that it came from.

@@ -27,6 +27,9 @@ public struct SystemDescription: Record {
   public var acceptedRisks: StatedList<AcceptedRisk> = .init()
   package var unconfirmed: NamedMap<String> = .init()
   package var questions: NamedMap<SpecQuestion> = .init()
+  package var leftOut: StatedList<String> = .init()
+  /// Each key that was read as another, as it is written and in its standard spelling.
+  package var spellings: [(written: String, standard: [String])] = []
   /// The entries of `questions` that have no answer yet.
   package internal(set) var openQuestions: [Named<SpecQuestion>] = []
   /// The operations whose client regions (`from`) were assumed by the analysis.
@@ -86,6 +89,10 @@ public struct SystemDescription: Record {
     Field(
       "questions", \.questions,
       "Questions from `dsdesign init --from`, by number; the verdict is incomplete while one is open.",
+      affects: [])
+    Field(
+      "left_out", \.leftOut,
+      "Facts of a draft that the spec does not express. The report lists them, and verifies nothing that they can affect.",
       affects: [])
   }
 }

@@ -20,6 +20,20 @@ package enum SpecFormat {
     return awaitsName ? nil : record
   }
 
+  /// The name of the kind of record at a path, such as `retry-policy`.
+  package static func recordName(at path: [String]) -> String? { record(at: path)?.recordName }
+
+  private static func syntax(at path: [String]) -> Syntax? {
+    record(at: path.dropLast()).flatMap { record in
+      path.last.flatMap(record.index(sameAs:)).map { record.fields[$0].syntax }
+    }
+  }
+
+  package static func isList(at path: [String]) -> Bool { syntax(at: path)?.isList == true }
+
+  /// A valid value for a path, as YAML with placeholders in capitals.
+  package static func sample(at path: [String]) -> String? { syntax(at: path)?.sample }
+
   package static func keys(under path: [String]) -> [String] {
     record(at: path)?.fields.filter { !$0.isDerived }.map(\.key) ?? []
   }
