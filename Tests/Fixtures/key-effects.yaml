@@ -5,6 +5,11 @@
   data: {entry: {store: db}}
   operations: {save: {writes: [entry], requirements: {data_loss: none}}}
 
+- stores: {db: {product: sql}}
+  data: {entry: {store: db}}
+  operations: {save: {writes: [entry], requirements: {consistency: eventual}}}
+  left_out: ["nodes: 5"]
+
 # Sound and complete specs, in which one key can decide a requirement
 - topology: &one-region {regions: {eu: {zones: [a, b, c], availability: 99.999%}}, fault_model: crash, pauses: {max: 1s}}
   services:

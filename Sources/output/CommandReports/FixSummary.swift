@@ -59,7 +59,11 @@ package struct FixSummary {
   }
 
   package var markdown: String {
-    var blocks = [headline]
+    var blocks = [headline].compactMap(\.self)
+    blocks += list(
+      "**\(isPreview ? "Would write" : "Wrote") the standard spelling** of these keys:",
+      before.description.spellings.map { "\(MarkdownText.code($0.written)): \(names($0.standard))" }
+    )
     for (index, fix) in applied.enumerated() {
       blocks += self.blocks(fix, number: index + 1)
     }
@@ -84,8 +88,10 @@ package struct FixSummary {
     return blocks.joined(separator: "\n\n") + "\n"
   }
 
-  private var headline: String {
-    guard !applied.isEmpty else { return "**The spec is unchanged.**" }
+  private var headline: String? {
+    guard !applied.isEmpty else {
+      return before.description.spellings.isEmpty ? "**The spec is unchanged.**" : nil
+    }
     let remaining = Set(after.analysis.findings.map(\.fingerprint))
     let resolved = before.findings.count { !remaining.contains($0.fingerprint) }
     return

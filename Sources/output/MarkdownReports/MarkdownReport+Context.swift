@@ -19,7 +19,7 @@ extension MarkdownReport {
     var paragraphs = context.summary
     paragraphs += hardParts.count > 1 ? [MarkdownText.bullets(hardParts)] : hardParts
     paragraphs += context.implausibleSizes.map { "**Check your data size.** \($0)" }
-    view["context"] = paragraphs + others.compactMap(\.self) + conflicts
+    view["context"] = paragraphs + others.compactMap(\.self) + conflicts + context.interpretation
     (view["needs"], view["shortfalls"]) = (table, TemplateParts.list(context.shortfalls))
     guard hasDetails else { return }
     view["guarantees"] = guarantees

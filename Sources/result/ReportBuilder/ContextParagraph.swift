@@ -80,7 +80,11 @@ package struct ContextParagraph {
       let names = Phrasing.subjects(alike.map(\.name), limit: 4, style: MarkdownText.code)
       return "This report places the replicas of \(names) in \(alike[0].places)."
     }
-    return sentences.isEmpty ? nil : (sentences + ["A leader comes first."]).joined(separator: " ")
+    let hasOrder = description.stores.contains {
+      $0.value.replicaCount != nil && $0.value.replicas.values.count > 1
+    }
+    return sentences.isEmpty
+      ? nil : (sentences + (hasOrder ? ["A leader comes first."] : [])).joined(separator: " ")
   }
 
   private var distance: String {

@@ -8,6 +8,8 @@ import SystemModel
 struct SpecGaps {
   let analysis: Analysis
 
+  private static let listLimit = 20
+
   private var spec: SystemDescription { analysis.description }
 
   /// What the user must do before the verdict is meaningful; `nil` if the spec is finished.
@@ -23,6 +25,30 @@ struct SpecGaps {
     return
       "No operation reads or writes anything. Declare your data, as in `data: {items: {}}`, and give each "
       + "operation its `reads` or `writes`, as in \(example)."
+  }
+
+  /// A paragraph on the keys that were read as others, and one on the facts that were left out.
+  var interpretation: [String] {
+    let readings = unique(
+      spec.spellings.map {
+        "\(MarkdownText.code($0.written)) as \(Phrasing.joined($0.standard.map(MarkdownText.code)))"
+      })
+    let leftOut = spec.leftOut.values.map(MarkdownText.code)
+    func list(_ entries: [String]) -> String {
+      let more = entries.count - Self.listLimit
+      return MarkdownText.bullets(
+        entries.prefix(Self.listLimit) + (more > 0 ? ["and \(more) more"] : []))
+    }
+    return [
+      readings.isEmpty
+        ? nil
+        : "dsdesign read these keys as follows, and `dsdesign fix` writes them that way:\n\n"
+          + list(readings),
+      leftOut.isEmpty
+        ? nil
+        : "**The analysis leaves out these facts.** Express or delete each entry of `left_out`:\n\n"
+          + list(leftOut),
+    ].compactMap(\.self)
   }
 
   /// A sentence on the assumed client locations; `nil` if they affect no result.

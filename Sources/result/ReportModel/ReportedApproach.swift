@@ -12,6 +12,8 @@ package struct ReportedContext: Sendable {
   package var cautiousAssumptions: [String] = []
   /// A sentence on the assumed client locations; `nil` if they affect no result.
   package var clients: String?
+  /// How other spellings were read, and what was left out.
+  package var interpretation: [String] = []
   /// The open problems of a proposal, other than unmet requirements.
   package var shortfalls: [String] = []
 

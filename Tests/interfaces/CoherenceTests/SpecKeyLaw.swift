@@ -175,6 +175,7 @@ struct SpecKeyLaw {
     }
     results += analysis.decisions.map { "\($0.option.id) \($0.verdicts.map(\.score))" }
     results += knowledge.checklist.map { checklist.prepare($0).answer?.rawValue ?? "" }
+    results += analysis.requirements.all.map { "\($0.conclusion.status)" }
     let score = Score(analysis)
     results += score.shortfalls.map(\.clause) + ["\(score.cost.total)"]
     // Simulations are slow, so their size stands in for their results.

@@ -63,6 +63,8 @@ package struct RequirementResult: Sendable {
     review = Review(conclusion: conclusion ?? review.conclusion, finding: finding)
   }
 
+  mutating func doubt(_ conclusion: Conclusion) { review.conclusion = conclusion }
+
   /// Marks the result as accepted if `risk` has not expired, or if its finding is accepted or
   /// ignored (`isExcused`).
   mutating func accept(by risk: AcceptedRisk?, isExcused: Bool) {

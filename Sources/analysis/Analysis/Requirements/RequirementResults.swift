@@ -28,12 +28,20 @@ package struct RequirementResults: Sendable {
         .filter { !origins.contains(.stated($0)) })
     lazy var shown = Dictionary(reported.map { ($0.fingerprint, $0) }) { first, _ in first }
     let ignored = Set(suppressed.map(\.fingerprint))
+    let leftOut = index.graph.description.leftOutFacts
     for position in all.indices {
       let result = all[position]
       let isExcused =
         result.finding.map { $0.isAccepted || ignored.contains($0.fingerprint) } == true
       if let finding = result.finding.flatMap({ shown[$0.fingerprint] }) {
         all[position].attribute(to: finding)
+      }
+      if result.conclusion.holds,
+        let fact = leftOut.first(where: { $0.canAffect(result, in: index.graph) })
+      {
+        all[position].doubt(
+          .notExamined(
+            .notModeled, "the analysis leaves out \(code(fact.keys.joined(separator: ".")))"))
       }
       all[position].accept(by: risks?.acceptance(of: result), isExcused: isExcused)
       bySubject[all[position].subject.path, default: []].append(position)
@@ -74,5 +82,19 @@ package struct RequirementResults: Sendable {
 
   package subscript(path path: String) -> [RequirementResult] {
     bySubject[path, default: []].map { all[$0] }
+  }
+}
+
+extension LeftOutFact {
+  /// A fact about one store affects only its users, and one about an operation only the users of its data.
+  fileprivate func canAffect(_ result: RequirementResult, in graph: Graph) -> Bool {
+    guard canAffect(result.kind) else { return false }
+    guard result.subject.kind == .operation, let operation = graph.operation(result.subject.name),
+      operation.calls.isEmpty, let name = keys.first, keys.count > 1
+    else { return true }
+    if let store = graph.store(name) { return operation.stores.contains(identical: store) }
+    guard let other = graph.operation(name), other !== operation else { return true }
+    return !other.publishes.isEmpty
+      || other.writes.contains { (operation.reads + operation.writes).contains(identical: $0) }
   }
 }

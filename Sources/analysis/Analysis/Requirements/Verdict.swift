@@ -47,6 +47,8 @@ package struct Verdict: Sendable {
   package let undecidedChecks: Int
   /// Whether the spec has open questions, or no operation that does anything.
   package let isUnfinished: Bool
+  /// The number of facts under `left_out`.
+  package let leftOut: Int
   /// The operations whose stores have unknown guarantees.
   package let unknownGuarantees: [String]
   /// The calls whose handler must meet the caller's requirements, but is not identified.
@@ -60,6 +62,7 @@ package struct Verdict: Sendable {
       unique(analysis.outlines.all.map(\.subject.name))
       + analysis.blueprints.filter { $0.fit == .outline }.map(\.name)
     isAnyUnmet = !relaxed.isEmpty
+    leftOut = analysis.description.leftOut.items.count
     let checks = analysis.verification.checks
     undecidedChecks = checks.count { $0.result == .undecided }
     unknownGuarantees = zip(analysis.operations, analysis.graph.operations).filter {
@@ -83,7 +86,7 @@ package struct Verdict: Sendable {
     if !serious.isEmpty { unverified = [] }
     let isDecided =
       undecidedChecks == 0 && unknownGuarantees.isEmpty && undecided.isEmpty
-      && ambiguousCalls.isEmpty && outlined.isEmpty
+      && ambiguousCalls.isEmpty && outlined.isEmpty && leftOut == 0
     let fails = !failing.isEmpty || !relaxed.isEmpty
     if isUnfinished {
       status = .incomplete

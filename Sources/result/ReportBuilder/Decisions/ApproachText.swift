@@ -92,6 +92,7 @@ struct ApproachText: Sendable {
   /// The common mechanisms, such as consensus, that this design does not need.
   var unneeded: [String] {
     let graph = analysis.facts.graph
+    guard graph.description.leftOut.isEmpty else { return [] }
     func lacks(_ aspect: DesignTopic) -> Bool { approach.decisions(on: aspect).isEmpty }
     let isDistributed =
       graph.operations.contains {

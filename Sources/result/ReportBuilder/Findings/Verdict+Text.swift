@@ -44,6 +44,8 @@ extension Verdict {
       outlined.isEmpty
         ? nil
         : "The protocol of \(Phrasing.subjects(outlined, limit: 4, style: MarkdownText.code)) is only outlined, and not checked.",
+      leftOut == 0
+        ? nil : "The analysis leaves out \(Phrasing.count(leftOut, "fact")) of the spec.",
       undecidedChecks == 0
         ? nil
         : "The model checker could not decide \(undecidedChecks) of its checks; run `dsdesign verify`.",

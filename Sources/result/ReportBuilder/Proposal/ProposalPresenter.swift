@@ -47,6 +47,7 @@ struct ProposalPresenter: Sendable {
   private var context: ReportedContext {
     let paragraph = ContextParagraph(analysis: analysis)
     var context = ReportedContext()
+    context.interpretation = SpecGaps(analysis: design.source).interpretation
     guard !sections.isImpossible else {
       context.summary = [paragraph.text]
       return context

@@ -15,6 +15,7 @@ extension ResultBuilder {
     let paragraph = ContextParagraph(analysis: analysis)
     var context = ReportedContext()
     context.clients = SpecGaps(analysis: analysis).clients
+    context.interpretation = SpecGaps(analysis: analysis).interpretation
     if isFull {
       context.summary = [paragraph.text]
     } else {
