@@ -1,4 +1,3 @@
-import Drafts
 import EmbeddedFiles
 import Markup
 import HTMLPages
@@ -58,8 +57,6 @@ package enum BuiltIn {
   package static func template(_ path: String) -> String {
     EmbeddedFiles.text(of: "templates/\(path)") ?? ""
   }
-
-  package static let draftVocabulary = DraftVocabulary(template("drafts/vocabulary.yaml"))
 
   package static var exampleProtocol: String { template("protocols/example.yaml") }
 

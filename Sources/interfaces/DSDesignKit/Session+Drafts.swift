@@ -16,37 +16,47 @@ extension Session {
   package func rewrite(_ file: SourceFile) -> RewrittenDraft? {
     guard file.bytes.count <= Self.draftLimit, file.parts.isEmpty,
       let root = YAMLComposer.compose(file).root, ForeignFormat(root) == nil,
-      RewrittenDraft.hasOperations(root, BuiltIn.draftVocabulary),
+      RewrittenDraft.isWithinLimits(root), RewrittenDraft.hasOperations(root),
       let knowledge = try? knowledge(products: [])
     else { return nil }
     let stem = file.name.split(separator: "/").last?.split(separator: ".").first
     return RewrittenDraft(
-      root, name: String(stem ?? "system"), vocabulary: BuiltIn.draftVocabulary,
-      uses: .expanding(blueprints)
-    ) { knowledge.product(named: String($0.prefix { $0 != ":" })) != nil }
+      root, name: String(stem ?? "system"), knowledge: knowledge, uses: .expanding(blueprints))
   }
 
-  /// Replaces the errors with one summary if the file is a draft. Otherwise adds a hint about the
-  /// likely meaning of each unknown key.
-  func explainingDraft(_ problems: [Diagnostic], in file: SourceFile) -> [Diagnostic] {
+  /// Reads a spec with errors again, with its other spellings as the standard ones. If it is a draft,
+  /// one summary replaces the errors.
+  func readAsWritten(_ file: SourceFile, with problems: [Diagnostic]) -> SpecReading? {
     let errors = problems.filter { $0.severity == .error }
-    let unknown = errors.filter { $0.strayKey != nil }
+    guard !errors.isEmpty, let knowledge = try? knowledge(products: []) else { return nil }
+    let hasVersion =
+      !file.parts.isEmpty || YAMLComposer.compose(file).root?[anyCase: "dsdesign"] != nil
+    let spelling =
+      hasVersion || errors.count < 3 ? StandardSpelling(file, knowledge: knowledge) : nil
+    let reading = spelling.map(read)
     // Treat the file as a draft only if it has many errors, and not for a few typos or wrong keys.
-    let hasVersion = errors.isEmpty || YAMLComposer.compose(file).root?[anyCase: "dsdesign"] != nil
+    let unknown = (reading?.problems ?? problems).count { $0.strayKey != nil }
     let lines = file.bytes.count { $0 == UInt8(ascii: "\n") }
-    let isDraft = hasVersion ? unknown.count >= max(8, lines / 5) : errors.count >= 3
-    guard isDraft || unknown.contains(where: { $0.strayKey?.isPlaced == false }),
-      let draft = rewrite(file), draft.errors.isEmpty
-    else { return problems }
-    if isDraft { return [summary(of: draft, errors: errors, in: file)] }
-    let hints = draft.hints
-    return problems.map { problem in
-      var problem = problem
-      if problem.strayKey?.isPlaced == false, let start = problem.location?.span.start {
-        problem.help = hints[start] ?? problem.help
-      }
-      return problem
+    guard hasVersion ? unknown >= max(8, lines / 5) : errors.count >= 3, let draft = rewrite(file),
+      draft.errors.isEmpty
+    else { return reading }
+    return (nil, file, [summary(of: draft, errors: errors, in: file)])
+  }
+
+  private func read(_ spelling: StandardSpelling) -> SpecReading {
+    var (spec, problems) = SystemDescription.readDraft(spelling.file, uses: .expanding(blueprints))
+    spec?.spellings = spelling.readings.map { ($0.written, $0.standard) }
+    for index in problems.indices where problems[index].severity == .error {
+      guard let help = spelling.help(for: problems[index]) else { continue }
+      (problems[index].help, problems[index].choices) = (help, nil)
     }
+    let warnings = spelling.readings.map {
+      Diagnostic(
+        .warning, "`\($0.written)` is read as \(English.list($0.standard.map { "`\($0)`" }))",
+        at: $0.location,
+        help: "`dsdesign fix` writes it that way")
+    }
+    return (spec, spelling.file, warnings + problems)
   }
 
   private func summary(of draft: RewrittenDraft, errors: [Diagnostic], in file: SourceFile)

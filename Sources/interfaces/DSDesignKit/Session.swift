@@ -13,6 +13,9 @@ import Design
 ///
 /// A session is immutable. It can be shared between threads and used for any number of analyses.
 public struct Session: Sendable {
+  /// As much of a spec as could be decoded, and the file that its spans refer to.
+  typealias SpecReading = (spec: SystemDescription?, file: SourceFile, problems: [Diagnostic])
+
   public static let version = "0.2.0"
 
   let additions: [KnowledgeSource]
@@ -50,8 +53,7 @@ public struct Session: Sendable {
     // The background load of the knowledge base builds the record schemas in declaration order.
     // Build the last ones on this thread, so that the two threads work on different schemas.
     _ = (Operation.fields, DataItem.fields)
-    let file = try joined(sources)
-    let (spec, warnings) = try read(file)
+    let (spec, file, warnings) = try read(sources)
     return try analyze(
       spec, in: file, options: options, warnings: warnings, withChecklist: withChecklist)
   }
@@ -83,8 +85,7 @@ public struct Session: Sendable {
   ///
   /// - Throws: Errors in the additional knowledge.
   public func validate(_ sources: [SourceFile]) throws(DiagnosticError) -> Validation {
-    let file = try joined(sources)
-    var (draft, problems) = readDraft(file)
+    var (draft, file, problems) = readDraft(try joined(sources))
     guard let spec = draft.take() else { return Validation(spec: nil, diagnostics: problems) }
     let isValid = !problems.contains { $0.severity == .error }
     let knowledge = try knowledge(products: spec.productNames)
@@ -96,7 +97,7 @@ public struct Session: Sendable {
     }
     func order(_ problem: Diagnostic) -> (Int, UInt32) {
       guard let location = problem.location else { return (.max, 0) }
-      return (sources.firstIndex { $0 === location.file } ?? 0, location.span.start)
+      return (sources.firstIndex { $0.name == location.file.name } ?? 0, location.span.start)
     }
     problems.sort { order($0) < order($1) }
     return Validation(spec: isValid ? spec : nil, diagnostics: problems)
@@ -106,8 +107,7 @@ public struct Session: Sendable {
   package func verify(_ sources: [SourceFile], stateLimit: Int = Verifier.defaultStateLimit)
     throws(DiagnosticError) -> (report: VerificationReport, warnings: [Diagnostic])
   {
-    let file = try joined(sources)
-    let (spec, warnings) = try read(file)
+    let (spec, file, warnings) = try read(sources)
     let knowledge = try knowledge(products: spec.productNames)
     let facts = Analyzer(knowledge: knowledge).facts(of: spec, in: file)
     let unbuilt = Diagnostic(
@@ -126,8 +126,7 @@ public struct Session: Sendable {
   package func facts(of sources: [SourceFile]) throws(DiagnosticError) -> (
     facts: FactBase, knowledge: KnowledgeBase, warnings: [Diagnostic]
   ) {
-    let file = try joined(sources)
-    let (spec, warnings) = try read(file)
+    let (spec, file, warnings) = try read(sources)
     let knowledge = try knowledge(products: spec.productNames)
     return (Analyzer(knowledge: knowledge).facts(of: spec, in: file), knowledge, warnings)
   }
@@ -168,28 +167,29 @@ public struct Session: Sendable {
     return sources.count == 1 ? sources[0] : SourceFile(joining: sources)
   }
 
-  private func read(_ file: SourceFile) throws(DiagnosticError) -> (SystemDescription, [Diagnostic])
-  {
-    let (spec, diagnostics) = readDraft(file)
+  private func read(_ sources: [SourceFile]) throws(DiagnosticError) -> (
+    SystemDescription, SourceFile, [Diagnostic]
+  ) {
+    let (spec, file, diagnostics) = readDraft(try joined(sources))
     guard let spec, !diagnostics.contains(where: { $0.severity == .error }) else {
       throw DiagnosticError(diagnostics)
     }
-    return (spec, diagnostics)
+    return (spec, file, diagnostics)
   }
 
   /// Decodes as much of a spec as possible, and adds hints that the parser alone cannot give, such
   /// as for misplaced product settings.
-  private func readDraft(_ file: SourceFile) -> (SystemDescription?, [Diagnostic]) {
-    var (draft, problems) = SystemDescription.readDraft(file, uses: .expanding(blueprints))
-    problems = explainingDraft(problems, in: file)
-    if problems.first?.details.isEmpty == false { return (nil, problems) }
+  private func readDraft(_ saved: SourceFile) -> SpecReading {
+    let (first, found) = SystemDescription.readDraft(saved, uses: .expanding(blueprints))
+    var (draft, file, problems) = readAsWritten(saved, with: found) ?? (first, saved, found)
+    if problems.first?.details.isEmpty == false { return (nil, file, problems) }
     if let draft, problems.contains(where: { $0.strayKey != nil }),
       let knowledge = try? knowledge(products: draft.productNames)
     {
       problems = problems.map(MisplacedSettings(spec: draft, knowledge: knowledge).explaining)
     }
     problems += draft.map(blueprints.warnings) ?? []
-    return (draft, ChoiceMeanings.added(to: problems))
+    return (draft, file, ChoiceMeanings.added(to: problems))
   }
 }
 

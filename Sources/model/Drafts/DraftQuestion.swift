@@ -10,6 +10,8 @@ struct DraftFact {
   var node: YAMLNode
   /// The source span of the first key in `keys`.
   let span: SourceSpan
+  /// Whether it is written under `requirements`, so that it must not become a guarantee.
+  var isRequirement = false
 
   var value: YAMLValue { YAMLValue(node) }
 
@@ -17,14 +19,26 @@ struct DraftFact {
   var text: String {
     let value = node.scalarText ?? YAMLText.flow(value)
     let line = value.split(whereSeparator: \.isWhitespace).joined(separator: " ")
-    return ([owner].compactMap(\.self) + keys).joined(separator: ".") + ": " + line
+    let section = isRequirement && keys.first != "requirements" ? "requirements" : nil
+    return ([owner, section].compactMap(\.self) + keys).joined(separator: ".") + ": " + line
   }
 
   /// One fact for each nested key, if the value is a map.
   var children: [DraftFact] {
     (node.pairs ?? []).map {
-      DraftFact(owner: owner, keys: keys + [$0.key.scalarText ?? ""], node: $0.value, span: span)
+      var child = with($0.value)
+      child.keys.append($0.key.scalarText ?? "")
+      return child
     }
+  }
+
+  /// One fact for each item, if the value is a list, and otherwise this fact.
+  var items: [DraftFact] { node.items?.map(with) ?? [self] }
+
+  func with(_ node: YAMLNode) -> DraftFact {
+    var copy = self
+    copy.node = node
+    return copy
   }
 }
 
@@ -38,6 +52,12 @@ struct DraftEdit {
   init(_ path: [String], _ value: YAMLValue, isDeclaration: Bool = false) {
     (self.path, self.value, self.isDeclaration) = (path, value, isDeclaration)
   }
+
+  /// The edit as a line of YAML, with the path from `owner` if it is under that.
+  func text(from owner: [String] = []) -> String {
+    let keys = path.starts(with: owner) && path != owner ? path.dropFirst(owner.count) : path[...]
+    return "\(keys.joined(separator: ".")): \(YAMLText.flow(value))"
+  }
 }
 
 /// A question to the user about information that is missing or ambiguous in a draft.
@@ -50,9 +70,10 @@ package struct DraftQuestion {
   package let suggestion: String
   /// The facts of the draft that the question is about.
   var facts: [DraftFact] = []
-  /// Whether an answer might not cover everything in `facts`. If so, the facts are listed as partly
-  /// omitted from the spec even after the user answers.
-  var isPartial = false
+  /// Whether the suggestion is the only possible answer, so that no one needs to be asked.
+  var isSettled = false
+  /// The meanings to choose from, if the answer is one of their numbers.
+  var options: [[DraftEdit]] = []
   /// Converts an answer to spec edits. Returns `nil` for an invalid answer, and an empty array if
   /// the user chooses to omit `facts`.
   let edits: (String) -> [DraftEdit]?
@@ -63,6 +84,11 @@ package struct DraftQuestion {
 
 extension [DraftFact] {
   var quoted: String { map { "`\($0.text)`" }.joined(separator: ", ") }
+}
+
+extension Collection {
+  /// The element, if there is exactly one.
+  var only: Element? { count == 1 ? first : nil }
 }
 
 extension YAMLValue {

@@ -1,19 +1,32 @@
 import SystemGraph
-import TextFormatting
 import SystemModel
+import TextFormatting
 import YAMLDocument
 
-/// Operations, and the data that they use.
+/// The keys of an operation.
 extension DraftReader {
   /// What a draft says about the data of an operation.
   struct DataUse {
     /// `read`, `write`, `read-write`, or a kind of update such as `append`.
     var kind: String?
+    var targets: [Target] = []
+    /// The items and stores that it names, if a question must say what it does to which data.
     var items: [String] = []
     var stores: [String] = []
     var facts: [DraftFact] = []
 
     var side: String? { kind.map { $0 == "read" ? "reads" : "writes" } }
+    var isOpen: Bool { !items.isEmpty || !stores.isEmpty }
+  }
+
+  /// A name in an operation, which can be an item, a store, a replica, a queue or a service.
+  struct Target {
+    let name: String
+    /// `reads`, `writes`, `calls`, `publishes` or `consumes`; `nil` if the operation's kind decides.
+    let key: String?
+    /// Whether a service of that name is meant, and not an item.
+    let mayBeService: Bool
+    let fact: DraftFact
   }
 
   func readOperations(_ section: DraftFact, kind: String? = nil) {
@@ -23,229 +36,227 @@ extension DraftReader {
         continue
       }
       let path = ["operations", name]
-      if spec[at: path] == nil { spec[at: path] = [:] }
+      if spec[at: path] == nil { set(path, to: [:], from: body) }
       uses[name] = DataUse(kind: kind ?? vocabulary.lookUp(name, in: "kinds"))
       var facts = Self.facts(of: body.node, owner: name)
       if body.node.pairs == nil, !body.node.isNull {
         let isKind = body.node.scalarText.flatMap { vocabulary.lookUp($0, in: "kinds") } != nil
-        facts = [
-          DraftFact(
-            owner: name, keys: [isKind ? "type" : "description"], node: body.node, span: body.span)
-        ]
+        let key = isKind ? "type" : body.node.items == nil ? "description" : "steps"
+        facts = [DraftFact(owner: name, keys: [key], node: body.node, span: body.span)]
       }
       for fact in facts {
-        // Read each key under `requirements` separately, so that an invalid key does not cause the
-        // valid ones to be rejected.
-        let isNested =
-          SpecFormat.key(fact.keys[0], under: path) == "requirements" && fact.node.pairs != nil
-        for fact in isNested ? Self.facts(of: fact.node, owner: name) : [fact] {
+        // Read each requirement separately, so that an invalid one does not reject the valid ones.
+        guard SpecFormat.key(fact.keys[0], under: path) == "requirements" else {
           read(fact, in: .operation, under: path)
+          continue
+        }
+        for var item in fact.items {
+          item.isRequirement = true
+          if item.node.pairs == nil { statements.append(item) }
+          for inner in Self.facts(of: item.node, owner: name, areRequirements: true) {
+            read(inner, in: .operation, under: path)
+          }
         }
       }
-      finishOperation(name)
+      let found = uses[name]?.kind ?? self.kind(of: name)
+      uses[name]?.kind = found
     }
   }
 
-  /// Reads a key of the operation `name`, such as its kind or its data. `handler` is the
-  /// vocabulary's name for the key's meaning. Returns `false` if the value is invalid for the key.
-  func readUse(_ fact: DraftFact, as handler: String, of name: String) -> Bool {
-    let path = ["operations", name]
-    switch handler {
-    case "kind", "method":
-      guard let text = fact.node.scalarText else { return false }
-      if vocabulary.isListed(text, in: "transactions") {
-        set(path + ["requirements", "atomicity"], to: "all-or-nothing", from: fact)
-      } else if let kind = vocabulary.lookUp(text, in: handler + "s") {
-        uses[name]?.kind = kind
-      } else if handler == "method" {
-        descriptive.append(fact)
+  /// Whether an operation reads or writes, by the keys that it has so far.
+  func kind(of name: String) -> String? {
+    let keys =
+      (spec["operations", name]?.keys ?? []) + (uses[name]?.targets.compactMap(\.key) ?? [])
+    return keys.contains("writes") || keys.contains("publishes")
+      ? "write" : keys.contains("reads") ? "read" : nil
+  }
+
+  /// Reads a key of the operation `name`. Returns `false` if the value is invalid for the key.
+  func readUse(_ fact: DraftFact, as meaning: Meaning, of name: String) -> Bool {
+    let (path, text) = (["operations", name], fact.node.scalarText)
+    switch meaning.handler {
+    case "kind", "method", "flag": return readKind(fact, as: meaning, of: name)
+    case "items", "stores", "parts", "reads", "writes", "events":
+      return readTargets(fact, as: meaning, of: name)
+    case "steps": return readSteps(fact, of: name)
+    case "service":
+      guard let text else { return false }
+      set(path + ["service"], to: .text(text), from: fact)
+    case "instances":
+      guard fact.value.isValid(at: ["services", name, "instances"]) else { return false }
+      deferred.append { [self] in
+        let service = spec[at: path + ["service"]]?.text ?? name
+        set(path + ["service"], to: .text(service), from: fact)
+        set(["services", service, "instances"], to: fact.value, from: fact)
+      }
+    case "idempotent":
+      guard text == "true" else { return false }
+      if fact.isRequirement {
+        set(path + ["requirements", "exactly_once"], to: "true", from: fact)
+      } else if spec["stores"] == nil {
+        // Without stores, this may be a requirement rather than a property of existing code.
+        repeats.append(fact)
       } else {
         return false
       }
-    case "items", "stores":
-      let names = fact.value.names
-      guard !names.isEmpty else { return false }
-      let stores = names.filter { spec["stores", $0] != nil }
-      guard handler == "items" || stores == names else { return false }
-      uses[name]?.stores += stores
-      uses[name]?.items += names.filter { !stores.contains($0) }
-    case "reads", "writes":
-      let names = fact.value.names
-      for name in names
-      where spec["stores", name] != nil && spec["data", name] == nil && isNamedAfterData(name) {
-        set(["data", name, "store"], to: .text(name), from: fact)
+    case "any-loss":
+      guard text.flatMap(meaning.value) != nil else { return false }
+      deferred.append { [self] in allowLoss(in: name, fact) }
+    case "quorum":
+      guard text != nil else { return false }
+      deferred.append { [self] in
+        let named = DraftVocabulary.words(in: fact.keys.joined(separator: " ")).first {
+          ["read", "write"].contains($0)
+        }
+        guard let side = named ?? uses[name]?.side.map({ String($0.dropLast()) }) else {
+          return leftovers.append(fact)
+        }
+        layout.parts.append(.init(name: side, value: fact.value, fact: fact))
       }
-      let isStore =
-        !names.isEmpty && names.allSatisfy { spec["stores", $0] != nil && spec["data", $0] == nil }
-      guard isStore || names == ["true"] || names == ["false"] else {
-        return fact.value.text == nil
-          ? carry(fact, to: path + [handler]) : carry(names, of: fact, to: path + [handler])
-      }
-      guard names != ["false"] else {
-        descriptive.append(fact)
-        return true
-      }
-      let (own, earlier) = (String(handler.dropLast()), uses[name]?.kind)
-      uses[name]?.kind = earlier == nil || earlier == own ? own : "read-write"
-      uses[name]?.stores += isStore ? names : []
-    case "idempotent":
-      // If the system has no stores yet, `idempotent: true` may be a requirement rather than a
-      // property of existing code, so ask the user.
-      guard fact.node.scalarText == "true", spec["stores"] == nil else {
-        return carry(fact, to: path + ["idempotent"])
-      }
-      repeats.append(fact)
-      return true
-    case "offline" where ["true", "yes"].contains(fact.node.scalarText):
+    case "offline" where ["false", "no"].contains(text): descriptive.append(fact)
+    case "offline":
+      guard ["true", "yes"].contains(text) else { return false }
       set(["topology", "regions", "devices", "kind"], to: "device", from: fact)
       set(path + ["from"], to: ["devices"], from: fact)
       set(path + ["requirements", "on_partition"], to: "continue", from: fact)
-      return true
-    case "clients":
-      places.clients.append(fact)
-      return true
+    case "clients": places.clients.append(fact)
     default: return false
     }
-    uses[name]?.facts.append(fact)
     return true
   }
 
-  private func carry(_ names: [String], of fact: DraftFact, to path: [String]) -> Bool {
-    set(path, to: .texts(names), from: fact)
+  private func readKind(_ fact: DraftFact, as meaning: Meaning, of name: String) -> Bool {
+    guard let text = fact.node.scalarText else { return false }
+    let kind =
+      meaning.handler == "flag"
+      ? (text == "true" ? meaning.value(for: fact.keys[fact.keys.count - 1])?.text : nil)
+      : vocabulary.lookUp(text, in: meaning.handler == "kind" ? "kinds" : "methods")
+    if vocabulary.isListed(text, in: "transactions") {
+      set(["operations", name, "requirements", "atomicity"], to: "all-or-nothing", from: fact)
+    } else if let kind {
+      // In a spec, `reads` and `writes` already say it, unless the two disagree.
+      if isSpec,
+        DataUse(kind: kind).side != uses[name]?.side
+          || !["read", "write", "read-write"].contains(kind)
+      {
+        return false
+      }
+      if isSpec { descriptive.append(fact) }
+      uses[name]?.kind = kind
+      uses[name]?.facts.append(fact)
+    } else if meaning.handler == "method" {
+      descriptive.append(fact)
+    } else {
+      return false
+    }
     return true
   }
 
-  /// Sets an operation's `reads` and `writes` if the draft determines them, and declares the data
-  /// items and the service that the operation refers to.
-  private func finishOperation(_ name: String) {
-    guard let use = uses[name] else { return }
-    if let kind = use.kind, !use.items.isEmpty, Self.items(of: spec["operations", name]).isEmpty {
-      for edit in Self.edits(kind, of: use.items, by: name) {
-        for fact in use.facts { set(edit.path, to: edit.value, from: fact) }
+  /// Reads a `reads_from` of the whole system as that of each operation that only reads.
+  func readSource(_ fact: DraftFact) -> Bool {
+    guard fact.value.isValid(at: ["operations", "", "reads_from"]) else { return false }
+    deferred.append { [self] in
+      let readers = (spec["operations"]?.keys ?? []).filter { uses[$0]?.side == "reads" }
+      if readers.isEmpty { leftovers.append(fact) }
+      for name in readers { set(["operations", name, "reads_from"], to: fact.value, from: fact) }
+    }
+    return true
+  }
+
+  /// Lets the items that only this operation writes be lost.
+  private func allowLoss(in name: String, _ fact: DraftFact) {
+    let items = Self.names(spec["operations", name, "writes"])
+    let others = (spec["operations"]?.entries ?? []).filter { $0.key != name }.flatMap {
+      Self.names($0.value["writes"])
+    }
+    guard !items.isEmpty, !items.contains(where: others.contains) else {
+      return leftovers.append(fact)
+    }
+    for item in items { set(["data", item, "data_loss"], to: "any", from: fact) }
+  }
+
+  private func readTargets(_ fact: DraftFact, as meaning: Meaning, of name: String) -> Bool {
+    let written = fact.keys[fact.keys.count - 1]
+    let key =
+      meaning.part
+      ?? (["reads", "writes"].contains(meaning.handler)
+        ? meaning.handler : written == "calls" ? written : nil)
+    let names = fact.value.names
+    if names == ["true"] || names == ["false"], let key, ["reads", "writes"].contains(key) {
+      let (own, earlier) = (String(key.dropLast()), uses[name]?.kind)
+      guard names == ["true"] else {
+        descriptive.append(fact)
+        return true
+      }
+      uses[name]?.kind = earlier == nil || earlier == own ? own : "read-write"
+      uses[name]?.facts.append(fact)
+      return true
+    }
+    if written == "reads_from", fact.value.isValid(at: ["operations", name, written]) {
+      return false
+    }
+    guard !names.isEmpty, fact.items.allSatisfy({ $0.node.scalarText != nil }) else { return false }
+    uses[name]?.targets += names.map {
+      Target(name: $0, key: key, mayBeService: meaning.handler == "parts", fact: fact)
+    }
+    return true
+  }
+
+  /// Reads steps in prose, such as "orders publishes to the queue". Steps in the format's own form are kept.
+  private func readSteps(_ fact: DraftFact, of name: String) -> Bool {
+    if fact.keys == ["steps"], fact.items.contains(where: { $0.node.pairs != nil }),
+      carry(fact, to: ["operations", name, "steps"])
+    {
+      return true
+    }
+    func words(_ value: YAMLValue) -> [String] {
+      value.text?.split { $0.isWhitespace || "(),:".contains($0) }.map(String.init)
+        ?? value.entries.flatMap { [$0.key] + words($0.value) } + value.items.flatMap(words)
+    }
+    guard !isSpec else { return false }
+    for step in fact.items {
+      let words = words(step.value)
+      let verbs = words.indices.filter { vocabulary.lookUp(words[$0], in: "actions") != nil }
+      guard let verb = verbs.only, let key = vocabulary.lookUp(words[verb], in: "actions") else {
+        leftovers.append(step)
+        continue
+      }
+      let objects = words[(verb + 1)...].filter {
+        !vocabulary.isListed($0, in: "plain") && !["into", "from"].contains($0)
+      }
+      let known = objects.filter {
+        spec["services", $0] != nil && key == "calls" || spec["data", $0] != nil
+          || store(named: $0) != nil
+      }
+      let isEvent = ["publishes", "consumes"].contains(key)
+      let names =
+        !known.isEmpty
+        ? known : isEvent ? [objects.joined(separator: "-")] : objects.only.map { [$0] } ?? []
+      if names.isEmpty || names == [""] { leftovers.append(step) }
+      uses[name]?.targets += names.filter { !$0.isEmpty }.map {
+        Target(name: $0, key: key, mayBeService: key == "calls", fact: step)
+      }
+      if spec["operations", name, "service"] == nil,
+        let service = words[..<verb].first(where: { spec["services", $0] != nil })
+      {
+        set(["operations", name, "service"], to: .text(service), from: step)
       }
     }
-    let operation = spec["operations", name]
-    if use.kind == nil, !Self.items(of: operation).isEmpty {
-      uses[name]?.kind = operation?["writes"] == nil ? "read" : "write"
-    }
-    for item in Self.items(of: operation) where spec["data", item] == nil {
-      spec["data", item] = [:]
-    }
-    for service in operation?["service"]?.names ?? [] where spec["services", service] == nil {
-      spec["services", service] = [:]
-    }
+    return true
   }
+
+  /// The names in a list, or the keys of a map.
+  static func names(_ value: YAMLValue?) -> [String] { value.map { $0.names + $0.keys } ?? [] }
 
   static func items(of operation: YAMLValue?) -> [String] {
-    ["reads", "writes"].compactMap { operation?[$0] }.flatMap { $0.names + $0.keys }
+    ["reads", "writes"].flatMap { names(operation?[$0]) }
   }
 
-  private static func edits(_ kind: String, of items: [String], by name: String) -> [DraftEdit] {
+  static func accesses(_ kind: String, of items: [String], by name: String) -> [DraftEdit] {
     let keys = ["read": ["reads"], "read-write": ["reads", "writes"]][kind] ?? ["writes"]
     let value: YAMLValue =
       ["read", "write", "read-write"].contains(kind)
       ? .texts(items) : .map(items.map { .init($0, ["update": .text(kind)]) })
     return keys.map { DraftEdit(["operations", name, $0], value) }
-  }
-
-  /// The first item whose name has one of the words, in the singular or the plural.
-  static func item(named words: [String], among items: [String]) -> String? {
-    let stems = words.map { $0.trimmingSuffix("s") }
-    return items.first {
-      DraftVocabulary.words(in: $0).contains { stems.contains($0.trimmingSuffix("s")) }
-    }
-  }
-
-  /// The questions that ask which data an operation uses, for each operation with no reads, writes,
-  /// steps, calls or events. Write operations come first, so that the data items they introduce can
-  /// be suggested for the read operations.
-  var dataQuestions: [DraftQuestion.Pending] {
-    let idle = (spec["operations"]?.entries ?? []).filter { operation in
-      !["reads", "writes", "steps", "calls", "publishes", "consumes"].contains {
-        operation.value[$0] != nil
-      }
-    }.map(\.key)
-    func isRead(_ name: String) -> Bool { likelyKind(of: name) == "read" }
-    return (idle.filter { !isRead($0) } + idle.filter(isRead)).map { name in
-      { [self] spec in dataQuestion(on: name, in: spec) }
-    } + (repeats.isEmpty ? [] : [{ [repeats] _ in Self.question(onRepeats: repeats) }])
-  }
-
-  private func likelyKind(of name: String) -> String {
-    uses[name]?.kind
-      ?? DraftVocabulary.words(in: name).lazy.compactMap { self.vocabulary.lookUp($0, in: "verbs") }
-      .first
-      ?? "write"
-  }
-
-  private func dataQuestion(on name: String, in spec: YAMLValue) -> DraftQuestion {
-    let (use, likely) = (uses[name] ?? DataUse(), likelyKind(of: name))
-    let known = spec["data"]?.keys ?? []
-    let words = DraftVocabulary.words(in: name)
-    // If several words of the operation's name can be verbs, take the first as the verb. In
-    // `create_post`, for example, `post` is then the noun.
-    let verb = words.firstIndex { vocabulary.lookUp($0, in: "verbs") != nil } ?? 0
-    let noun = words.indices.last { $0 != verb && Int(words[$0]) == nil }.map { words[$0] }
-    let fresh = likely == "read" && !known.isEmpty ? nil : noun
-    let items =
-      use.items.isEmpty
-      ? [Self.item(named: words, among: known) ?? fresh ?? known.first ?? "records"] : use.items
-    let verbs = [
-      "read": "reads", "write": "writes", "read-write": "updates", "delete": "deletes",
-      "append": "appends", "increment": "increments",
-    ]
-    let predicate =
-      ["read-write": "read and write", "append": "append to"][use.kind ?? ""] ?? use.kind
-    return DraftQuestion(
-      text: predicate.map { "Which data does `\(name)` \($0)?" }
-        ?? "What does `\(name)` do to which data? It reads, writes, updates (both) or deletes.",
-      suggestion: (use.kind == nil ? "\(verbs[likely] ?? "") " : "")
-        + items.joined(separator: ", "),
-      facts: use.facts
-    ) { [places] answer in
-      // A verb applies to the names after it, as in `reads a, b; writes c`.
-      var (kind, named) = (likely, [(kind: String, item: String)]())
-      for word in answer.listed.flatMap({ $0.split(separator: " ") }).map(String.init)
-      where word != "and" {
-        if let verb = verbs.first(where: { $0.value == word.lowercased() }) {
-          kind = verb.key
-        } else {
-          named.append((kind, word))
-        }
-      }
-      guard !named.isEmpty else { return nil }
-      let accesses = named.flatMap { Self.edits($0.kind, of: [$0.item], by: name) }
-      let merged = accesses.groups(by: \.path).map { edits -> DraftEdit in
-        let isList = edits.allSatisfy(\.value.keys.isEmpty)
-        let entries = edits.flatMap { $0.value.entries + $0.value.names.map { .init($0, [:]) } }
-        return DraftEdit(edits[0].path, isList ? .texts(unique(entries.map(\.key))) : .map(entries))
-      }
-      return merged
-        + unique(named.map(\.item)).filter { !known.contains($0) }.map {
-          DraftEdit(["data", $0], places.dataKeys, isDeclaration: true)
-        }
-    }
-  }
-
-  /// Whether a store's name can also name its data: true for `users`, false for `main-db` or
-  /// `redis`.
-  private func isNamedAfterData(_ store: String) -> Bool {
-    !isProduct(store)
-      && DraftVocabulary.words(in: store).allSatisfy {
-        vocabulary.lookUp($0, in: "sections") == nil
-      }
-  }
-
-  private static func question(onRepeats facts: [DraftFact]) -> DraftQuestion {
-    DraftQuestion(
-      text: "The draft has \(facts.quoted). Must the design detect a repeated request (yes), "
-        + "or is the work harmless to repeat (no)?", suggestion: "yes", facts: facts
-    ) { answer in
-      let key = ["y": ["requirements", "exactly_once"], "n": ["idempotent"]][
-        answer.prefix(1).lowercased()]
-      return key.map { key in
-        facts.compactMap(\.owner).map { DraftEdit(["operations", $0] + key, "true") }
-      }
-    }
   }
 }

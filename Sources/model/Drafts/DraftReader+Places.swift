@@ -10,16 +10,20 @@ extension DraftReader {
     var zones: DraftFact?
     var cloud: DraftFact?
     var primary: (name: String, fact: DraftFact)?
-    var writers: DraftFact?
+    /// The regions that accept writes, if the draft says that several do.
+    var writers: [String]?
     var clients: [DraftFact] = []
     var links: [(ends: [String], time: String, isRoundTrip: Bool, fact: DraftFact)] = []
-    /// The draft's node counts, replica counts and replication modes, each with the store or region
-    /// that it is listed under.
-    var layout: [(store: String?, region: String?, fact: DraftFact)] = []
     var hasPlaceholders = false
+  }
 
-    /// The keys to add to every data item: `written_in`, if the draft names a primary region.
-    var dataKeys: YAMLValue { ["written_in": primary.map { .texts([$0.name]) }] }
+  /// The most regions or zones between all of which a general round trip is written.
+  private static let linkedLimit = 100
+
+  /// The keys of an item that an answer adds, which the draft states for all its data.
+  var dataKeys: YAMLValue {
+    let regions = places.writers ?? places.primary.map { [$0.name] }
+    return ["store": soleHome.map(YAMLValue.text), "written_in": regions.map(YAMLValue.texts)]
   }
 
   /// The regions that have servers.
@@ -27,14 +31,12 @@ extension DraftReader {
     (spec["topology", "regions"]?.entries ?? []).filter { $0.value["kind"] != "device" }.map(\.key)
   }
 
-  /// Reads a key about the deployment, such as regions, zones or links. `handler` is the
-  /// vocabulary's name for the key's meaning. Returns `false` if the value is invalid for the key.
+  /// Reads a key about the deployment, such as regions, zones or links. Returns `false` if the value is invalid for the key.
   func readPlace(
-    _ fact: DraftFact, as handler: String, _ meaning: DraftVocabulary.Meaning,
-    _ term: DraftVocabulary.Term,
-    in scope: Scope, under path: [String]
+    _ fact: DraftFact, as meaning: Meaning, _ term: Term, in scope: Scope, under path: [String]
   ) -> Bool {
     let (text, region) = (fact.node.scalarText, scope == .region ? path.last : nil)
+    let handler = meaning.handler
     switch handler {
     case "regions": readRegions(fact)
     case "primary":
@@ -42,7 +44,7 @@ extension DraftReader {
         guard let role = meaning.value(for: text ?? "") else { return false }
         if role == "note" { descriptive.append(fact) } else { places.primary = (region, fact) }
       } else {
-        guard let text else { return false }
+        guard let text, Int(text) == nil, product(in: text) == nil else { return false }
         addRegion(text, from: fact)
         places.primary = (text, fact)
       }
@@ -53,27 +55,19 @@ extension DraftReader {
       }
       return setZones(of: region, from: fact)
     case "cloud" where text != nil: places.cloud = fact
-    case "clients": places.clients.append(fact)
+    case "clients" where fact.items.allSatisfy({ $0.node.scalarText != nil }):
+      places.clients.append(fact)
     case "links", "round-trip":
       return readLinks(fact, unit: term.unit, isRoundTrip: handler != "links")
-    case "layout":
-      if text.flatMap(meaning.value) != nil, scope != .store {
-        places.writers = fact
-      } else if fact.node.items != nil
-        || fact.node.pairs?.contains(where: { $0.value.pairs != nil }) == true
-      {
-        readNodes(fact, of: scope == .store ? path.last : nil)
-      } else {
-        places.layout.append((scope == .store ? path.last : nil, region, fact))
-      }
-    case "product": return readProduct(fact, of: path[1])
     default: return false
     }
     return true
   }
 
   func addRegion(_ name: String, from fact: DraftFact) {
-    if !regions.contains(name) { set(["topology", "regions", name], to: [:], from: fact) }
+    if spec["topology", "regions", name] == nil {
+      set(["topology", "regions", name], to: [:], from: fact)
+    }
   }
 
   private func readRegions(_ fact: DraftFact) {
@@ -85,8 +79,7 @@ extension DraftReader {
     }
     for (name, body) in entries(of: fact) {
       // In `regions: {primary: eu, secondary: us}`, the values name the regions, not the keys.
-      if vocabulary.meaning(of: [name], in: .topology)?.0.handler.map(
-        ["primary", "regions"].contains) == true
+      if ["primary", "regions"].contains(where: { vocabulary.isRead(name, by: $0, in: .topology) })
         || name == "count", body.node.pairs == nil, !body.node.isNull
       {
         name == "count" ? readRegions(body) : read(body, in: .topology, under: ["topology"])
@@ -94,7 +87,7 @@ extension DraftReader {
       }
       addRegion(name, from: fact)
       if body.node.items != nil, setZones(of: name, from: body) { continue }
-      if body.node.pairs == nil, !body.node.isNull { places.layout.append((nil, name, body)) }
+      if body.node.pairs == nil, !body.node.isNull { leftovers.append(body) }
       for fact in Self.facts(of: body.node, owner: name) {
         read(fact, in: .region, under: ["topology", "regions", name])
       }
@@ -118,30 +111,12 @@ extension DraftReader {
     return true
   }
 
-  /// Declares the regions that a list of nodes mentions. The list's other details are ambiguous, so
-  /// they are saved for a question to the user.
-  private func readNodes(_ fact: DraftFact, of store: String?) {
-    for node in fact.value.items + fact.value.entries.map(\.value) {
-      let place = node.entries.first {
-        vocabulary.meaning(of: [$0.key], in: .topology)?.0.handler == "regions"
-      }
-      for name in place?.value.names ?? [] { addRegion(name, from: fact) }
-    }
-    places.layout.append((store, nil, fact))
-  }
-
   private func readLinks(_ fact: DraftFact, unit: String?, isRoundTrip: Bool) -> Bool {
-    func time(_ value: YAMLValue?, _ unit: String?) -> String? {
-      value?.text.flatMap { text in
-        Self.spellings(of: text, unit: unit).first {
-          Duration(written: $0).map { $0 > .zero } == true
-        }
-      }
-    }
-    if let time = time(fact.value, unit) {
+    if let time = Self.time(fact.value, unit) {
       places.links.append(([], time, isRoundTrip, fact))
       return true
     }
+    if fact.node.pairs != nil { return readPairs(fact, unit: unit, isRoundTrip: isRoundTrip) }
     guard let items = fact.node.items else { return false }
     for node in items {
       var (link, own) = (YAMLValue(node), fact)
@@ -151,9 +126,9 @@ extension DraftReader {
       }
       let timed = link.entries.lazy.compactMap {
         entry -> (key: String, time: String, isRoundTrip: Bool)? in
-        guard let (meaning, term) = self.vocabulary.meaning(of: [entry.key], in: .topology),
+        guard let (meaning, term) = self.vocabulary.meanings(of: [entry.key], in: .topology).first,
           ["links", "round-trip"].contains(meaning.handler),
-          let time = time(entry.value, term.unit ?? unit)
+          let time = Self.time(entry.value, term.unit ?? unit)
         else { return nil }
         return (entry.key, time, isRoundTrip || meaning.handler == "round-trip")
       }.first
@@ -163,6 +138,30 @@ extension DraftReader {
       if timed == nil || ends.count != 2 || link.keys.count > 1 { leftovers.append(own) }
     }
     return true
+  }
+
+  /// Reads times whose keys name two regions, as in `{us-eu: 90}`.
+  private func readPairs(_ fact: DraftFact, unit: String?, isRoundTrip: Bool) -> Bool {
+    let links = fact.children.compactMap { child -> ([String], String, Bool, DraftFact)? in
+      let key = child.keys[child.keys.count - 1]
+      let ends = regions.filter(key.hasPrefix).lazy.compactMap { first in
+        self.regions.first { last in
+          ["-", "_", "-to-", "_to_"].contains { key == first + $0 + last }
+        }.map { [first, $0] }
+      }.first
+      return ends.flatMap { ends in
+        Self.time(child.value, unit).map { (ends, $0, isRoundTrip, child) }
+      }
+    }
+    guard links.count == fact.children.count else { return false }
+    places.links += links
+    return true
+  }
+
+  private static func time(_ value: YAMLValue?, _ unit: String?) -> String? {
+    value?.text.flatMap { text in
+      spellings(of: text, unit: unit).first { Duration(written: $0).map { $0 > .zero } == true }
+    }
   }
 
   /// Applies the facts collected in `places`, once all regions are known.
@@ -179,6 +178,7 @@ extension DraftReader {
       places.zones = nil
       if !regions.allSatisfy({ setZones(of: $0, from: fact) }) { leftovers.append(fact) }
     }
+    if let fact = places.zones { askForZones(fact) }
     if let fact = places.cloud {
       let cloud = vocabulary.lookUp(fact.node.scalarText ?? "", in: "clouds")
       if let cloud, !places.hasPlaceholders, !regions.isEmpty {
@@ -191,7 +191,7 @@ extension DraftReader {
     }
     if let primary = places.primary {
       for item in spec["data"]?.keys ?? [] where spec["data", item, "written_in"] == nil {
-        set(["data", item], to: places.dataKeys, from: primary.fact)
+        set(["data", item, "written_in"], to: [.text(primary.name)], from: primary.fact)
       }
     }
     for fact in places.clients {
@@ -213,22 +213,27 @@ extension DraftReader {
       (spec["topology", "regions", region, "zones"]?.names ?? []).map { "\(region)/\($0)" }
     }
     let ends = regions.count > 1 ? regions : zones
-    let pairs = ends.indices.flatMap { first in ends[(first + 1)...].map { [ends[first], $0] } }
+    let linked = ends.count > Self.linkedLimit || places.links.isEmpty ? [] : ends
+    let pairs = linked.indices.flatMap { first in
+      linked[(first + 1)...].map { [linked[first], $0] }
+    }
     let (general, named) = (
       places.links.filter(\.ends.isEmpty), places.links.filter { !$0.ends.isEmpty }
     )
     let usable = named.filter { $0.ends.allSatisfy(regions.contains) }
-    let rest = pairs.filter { pair in !usable.contains { Set($0.ends) == Set(pair) } }
+    let stated = Set(usable.map { Set($0.ends) })
+    let rest = pairs.filter { !stated.contains(Set($0)) }
     let links =
       usable
       + general.prefix(1).flatMap { link in
         rest.map { ($0, link.time, link.isRoundTrip, link.fact) }
       }
+    let used = Set((usable + general.prefix(rest.isEmpty ? 0 : 1)).map(\.fact.text))
     let isFree = spec["topology", "links"] == nil
     leftovers += places.links.filter { link in
-      !isFree || !links.contains { $0.3.text == link.fact.text }
+      !isFree || !used.contains(link.fact.text)
     }.map(\.fact)
-    guard isFree, let first = links.first else { return }
+    guard isFree, !links.isEmpty else { return }
     func value(doubling isOneWay: Bool) -> YAMLValue {
       .list(
         links.map { ends, time, isRoundTrip, _ in
@@ -238,7 +243,10 @@ extension DraftReader {
     }
     let unclear = links.filter { !$0.2 }.map(\.3).groups(by: \.text).map { $0[0] }
     guard !unclear.isEmpty else {
-      return set(["topology", "links"], to: value(doubling: false), from: first.3)
+      let all = value(doubling: false)
+      return (usable + general.prefix(1)).forEach {
+        set(["topology", "links"], to: all, from: $0.fact)
+      }
     }
     let among = regions.count > 1 ? "regions" : "zones"
     questions.append { _ in
@@ -255,46 +263,48 @@ extension DraftReader {
   }
 
   var placeQuestions: [DraftQuestion.Pending] {
-    let (regions, places) = (regions, places)
-    guard regions.count > 1 else {
-      leftovers += [places.writers].compactMap(\.self)
-      return []
-    }
-    /// Asks for a list of regions, and sets it as `key` on the entries of `section` that need it.
-    func question(_ text: String, _ section: String, _ key: String, _ fact: DraftFact?)
-      -> DraftQuestion.Pending
-    {
-      { spec in
-        let open = (spec[section]?.entries ?? []).filter { entry in
-          ![key, "consumes", "every", "polls"].contains { entry.value[$0] != nil }
-        }
-        guard !open.isEmpty else { return nil }
-        return DraftQuestion(
-          text: (fact.map { "The draft has \([$0].quoted). " } ?? "") + text,
-          suggestion: regions.joined(separator: ", "), facts: [fact].compactMap(\.self)
-        ) { answer in
-          let names = answer == "all" ? regions : answer.listed
-          return open.map { DraftEdit([section, $0.key, key], .texts(names)) }
-        }
+    let regions = regions
+    guard regions.count > 1 else { return [] }
+    let clients: DraftQuestion.Pending = { spec in
+      let open = (spec["operations"]?.entries ?? []).filter { entry in
+        !["from", "consumes", "every", "polls"].contains { entry.value[$0] != nil }
+      }
+      // A proposal assumes clients in every region, and says so.
+      guard !open.isEmpty, spec["stores"] != nil else { return nil }
+      return DraftQuestion(
+        text: "In which regions are the clients?", suggestion: regions.joined(separator: ", ")
+      ) { answer in
+        let names = answer == "all" ? regions : answer.listed
+        return open.map { DraftEdit(["operations", $0.key, "from"], .texts(names)) }
       }
     }
-    let zones = places.zones.map { fact -> DraftQuestion.Pending in
-      { _ in
-        DraftQuestion(
-          text: "The draft has \([fact].quoted). How many zones does each region have?",
-          suggestion: fact.value.text ?? "\(max(1, fact.value.items.count / regions.count))",
-          facts: [fact]
-        ) { answer in
-          Self.zones(.text(answer)).map { zones in
-            regions.map { DraftEdit(["topology", "regions", $0, "zones"], zones) }
-          }
-        }
+    let replicas: DraftQuestion.Pending = { spec in
+      let open = (spec["stores"]?.entries ?? []).filter { $0.value["replicas"] == nil }.map(\.key)
+      guard !open.isEmpty else { return nil }
+      return DraftQuestion(
+        text:
+          "Which regions have a replica of \(English.list(open.map { "`\($0)`" }))? A leader comes first.",
+        suggestion: regions.joined(separator: ", ")
+      ) { answer in
+        answer == DraftQuestion.nothing
+          ? [] : open.map { DraftEdit(["stores", $0, "replicas"], .texts(answer.listed)) }
       }
     }
-    return [
-      zones,
-      places.writers.map { question("Which regions accept writes?", "data", "written_in", $0) },
-      question("In which regions are the clients?", "operations", "from", nil),
-    ].compactMap(\.self)
+    return [clients, replicas]
+  }
+
+  private func askForZones(_ fact: DraftFact) {
+    questions.append { [regions] _ in
+      DraftQuestion(
+        text: "The draft has \([fact].quoted). How many zones does each region have?",
+        suggestion: fact.value.text ?? "\(max(1, fact.value.items.count / regions.count))",
+        facts: [fact]
+      ) { answer in
+        Self.zones(.text(answer)).map { zones in
+          regions.map { DraftEdit(["topology", "regions", $0, "zones"], zones) }
+        }
+          ?? (answer == DraftQuestion.nothing ? [] : nil)
+      }
+    }
   }
 }

@@ -1,172 +1,283 @@
+import Knowledge
 import SystemGraph
 import SystemModel
 import TextFormatting
 import YAMLDocument
 
-/// Stores and services.
+/// Stores and services, wherever a draft lists them.
 extension DraftReader {
-  func readStores(_ section: DraftFact, role: String?) {
-    let isUnnamed = (section.node.pairs ?? []).contains {
-      $0.value.scalarText != nil
-        && vocabulary.meaning(of: [$0.key.scalarText ?? ""], in: .store) != nil
+  enum StoreUse { case database, cache, broker, lock }
+
+  /// The value for `product` that a text names, such as `postgres:16` for `library/Postgres:16-alpine`.
+  func product(in text: String) -> String? {
+    if let kind = vocabulary.lookUp(text, in: "store-kinds") ?? StoreKind(named: text)?.rawValue {
+      return kind
     }
-    let name = section.node["name"]?.scalarText ?? role ?? "db"
-    for (name, body) in isUnnamed ? [(name, section)] : entries(of: section) {
-      readStore(name, body, role: role)
+    let written = text.lowercased().split(separator: "/").last ?? ""
+    let version = written.firstMatch(of: /[: ]v?(\d+(?:\.\d+)*)/)
+    let name = written[..<(version?.range.lowerBound ?? written.endIndex)].prefix { $0 != ":" }
+      .split(separator: " ").joined(separator: "-")
+    return knowledge.product(named: name) == nil ? nil : name + (version.map { ":\($0.1)" } ?? "")
+  }
+
+  func product(of store: String) -> Product? {
+    spec["stores", store, "product"]?.text.flatMap {
+      knowledge.product(named: String($0.prefix { $0 != ":" }))
     }
   }
 
-  private func readStore(_ name: String, _ body: DraftFact, role: String?) {
+  private func use(of store: String) -> StoreUse {
+    let entry = spec["stores", store]
+    let (roles, kind) = (
+      (entry?["role"]?.names ?? []) + [entry?["product"]?.text ?? ""], product(of: store)?.family
+    )
+    if roles.contains("cache") || entry?["cache"] != nil { return .cache }
+    if roles.contains("broker") || roles.contains("queue") || kind == .log || kind == .queue {
+      return .broker
+    }
+    return roles.contains("coordination") ? .lock : .database
+  }
+
+  func stores(_ use: StoreUse) -> [String] {
+    (spec["stores"]?.keys ?? []).filter { self.use(of: $0) == use }
+  }
+
+  /// The one store that can hold the data: the only database, or else a broker that carries no event.
+  var soleHome: String? {
+    let hasEvents = (spec["operations"]?.entries ?? []).contains {
+      $0.value["publishes"] ?? $0.value["consumes"] != nil
+    }
+    let homes = stores(.database).isEmpty && !hasEvents ? stores(.broker) : stores(.database)
+    return homes.count == 1 ? homes[0] : nil
+  }
+
+  /// The `role` that a word such as `cache` or `queues` stands for.
+  private func role(_ word: String) -> String? {
+    ["caches": "cache", "brokers": "broker"][vocabulary.lookUp(word, in: "sections") ?? ""]
+  }
+
+  func isStoreWord(_ word: String) -> Bool {
+    role(word) != nil || vocabulary.lookUp(word, in: "sections") == "stores"
+  }
+
+  /// Whether a fact says that its entry is a store.
+  func namesProduct(_ fact: DraftFact) -> Bool {
+    guard vocabulary.isRead(fact.keys[fact.keys.count - 1], by: "product", in: .store),
+      let text = fact.node.scalarText
+    else { return false }
+    return product(in: text) != nil || isStoreWord(text)
+  }
+
+  /// Whether a key of the topology is one of a store, such as `failover`.
+  func isStoreKey(_ fact: DraftFact) -> Bool {
+    guard let key = fact.keys.only else { return false }
+    return SpecFormat.key(key, under: ["stores", ""]).map {
+      fact.value.isValid(at: ["stores", "", $0])
+    }
+      ?? vocabulary.meanings(of: [key], in: .store).contains { $0.meaning.target != nil }
+  }
+
+  private func isStore(_ name: String, _ body: DraftFact) -> Bool {
+    body.children.contains(where: namesProduct)
+      || (body.node.scalarText.flatMap { body.node.isNull ? nil : $0 }).map {
+        product(in: $0) != nil
+      } ?? (product(in: name) != nil)
+  }
+
+  func readStores(_ section: DraftFact, role: String?) {
+    let isUnnamed = section.children.contains { fact in
+      let key = fact.keys[fact.keys.count - 1]
+      let isKey =
+        !vocabulary.meanings(of: [key], in: .store).isEmpty
+        || SpecFormat.key(key, under: ["stores", ""]) != nil
+      return isKey
+        && (fact.node.scalarText.map { product(in: $0) == nil || namesProduct(fact) }
+          ?? (vocabulary.lookUp(key, in: "nodes") != nil && !isStore(key, fact)))
+    }
+    let name = section.node["name"]?.scalarText ?? role ?? "db"
+    if isUnnamed || section.node.scalarText.flatMap(product(in:)) != nil {
+      return readStore(name, section, role: role)
+    }
+    readComponents(section, asStoresWithRole: .some(role))
+  }
+
+  func readStore(_ name: String, _ body: DraftFact, role: String?) {
     if body.node.scalarText != nil, !body.node.isNull {
-      spec["stores", name] = [:]
+      set(["stores", name], to: [:], from: body)
       if !readProduct(body, of: name) { leftovers.append(body) }
     } else {
-      readEntry(name, body, in: .store, of: "stores")
+      if !body.children.contains(where: namesProduct), let named = product(in: name),
+        StoreKind(named: named) == nil
+      {
+        set(["stores", name, "product"], to: .text(named), from: body)
+      }
+      readEntry(name, body, in: .store, under: ["stores"])
     }
-    spec["stores", name]?.fill([
-      "product": isProduct(name) ? .text(name.lowercased()) : nil, "role": role.map(YAMLValue.text),
-    ])
+    let isCalledCache = DraftVocabulary.words(in: name).contains("cache")
+    if spec["stores", name, "role"] == nil,
+      let role = role ?? (isCalledCache && body.node["product"] == nil ? "cache" : nil)
+    {
+      set(["stores", name, "role"], to: .text(role), from: body)
+    }
   }
 
   /// Sets a store's product or role from the fact's value. Returns `false` if the value is neither.
   func readProduct(_ fact: DraftFact, of store: String) -> Bool {
     guard let text = fact.node.scalarText else { return false }
-    if isProduct(text) {
-      set(["stores", store, "product"], to: .text(text.lowercased()), from: fact)
-    } else if let section = vocabulary.lookUp(text, in: "sections"), section != "services" {
-      let role = ["caches": "cache", "brokers": "broker"][section]
-      if let role { set(["stores", store, "role"], to: .text(role), from: fact) }
+    if fact.keys.last == "product" { return carry(fact, to: ["stores", store, "product"]) }
+    guard let named = product(in: text) ?? (isStoreWord(text) ? "" : nil) else { return false }
+    if let role = role(text) { set(["stores", store, "role"], to: .text(role), from: fact) }
+    if StoreKind(named: named) != nil {
+      // A kind counts only if no other key names the product.
+      declarations.append { [self] in
+        if spec["stores", store, "product"] == nil {
+          set(["stores", store, "product"], to: .text(named), from: fact)
+        } else {
+          descriptive.append(fact)
+        }
+      }
+    } else if named.isEmpty {
+      descriptive.append(fact)
+    } else {
+      set(["stores", store, "product"], to: .text(named), from: fact)
+    }
+    return true
+  }
+
+  /// Reads a setting of a product that is written on its store, or on an operation.
+  func readSetting(_ fact: DraftFact, _ meanings: [Meaning], in scope: Scope, under path: [String])
+    -> Bool
+  {
+    let key = fact.keys.joined(separator: ".")
+    guard [.store, .operation].contains(scope), !fact.isRequirement,
+      let text = fact.node.scalarText,
+      SpecFormat.key(key, under: path) == nil,
+      !namesProduct(fact) || spec[at: path + ["product"]] != nil
+    else { return false }
+    let isRequirement = meanings.contains { meaning in
+      meaning.target?.first == "requirements"
+        && (meaning.value(for: text) != nil
+          || SpecFormat.accepts(fact.value, at: path + (meaning.target ?? [])))
+    }
+    let products = (scope == .store ? [path[1]] : spec["stores"]?.keys ?? []).compactMap(
+      product(of:))
+    let names = [key] + meanings.flatMap { $0.entry["setting"]?.words ?? [] }
+    let name = names.first { name in
+      products.contains {
+        $0.setting(named: name)?.allows(text)
+          ?? (scope == .store && meanings.isEmpty && $0.isTuning(name))
+      }
+    }
+    guard !isRequirement, let name else { return false }
+    set(path + ["settings", name], to: fact.value, from: fact)
+    return true
+  }
+
+  /// Declares the stores that a draft names outside its list of stores, as in `central_db: postgres`
+  /// or under `sinks`. Returns `false` if the fact names none.
+  func readUnlistedStores(_ fact: DraftFact) -> Bool {
+    let key = fact.keys[fact.keys.count - 1]
+    let words = DraftVocabulary.words(in: key)
+    let isTechnology = vocabulary.isRead(key, by: "product", in: .store)
+    if isTechnology, fact.owner == nil, namesProduct(fact), stores(.database).isEmpty {
+      readStore("db", fact, role: nil)
+    } else if !isTechnology, isStore(key, fact),
+      fact.node.pairs != nil || fact.node.scalarText != nil
+    {
+      let name = ([fact.owner].compactMap(\.self) + words).joined(separator: "-")
+      readStore(name, fact, role: words.last.flatMap(role))
+    } else if fact.node.scalarText == nil,
+      Self.entries(in: fact).named.contains(where: { $1.children.contains(where: namesProduct) })
+    {
+      readComponents(fact)
     } else {
       return false
     }
     return true
   }
 
-  /// Declares a store that the draft names outside its list of stores, as in `central_db: postgres`
-  /// or a service's `database` key. Returns `false` if the fact names no such store.
-  func readUnlistedStore(_ fact: DraftFact) -> Bool {
-    let words = DraftVocabulary.words(in: fact.keys.last ?? "")
-    guard let product = fact.node.scalarText, isProduct(product),
-      words.last.flatMap({ vocabulary.lookUp($0, in: "sections") }) == "stores"
-    else { return false }
-    return readProduct(fact, of: ([fact.owner].compactMap(\.self) + words).joined(separator: "-"))
-  }
-
-  /// Reads a section of services. An entry whose type is a product or a kind of store becomes a
-  /// store.
-  func readServices(_ section: DraftFact) {
+  /// Reads a section of services and stores. Entries that are a leader or a follower form one store.
+  ///
+  /// - Parameter asStoresWithRole: Set if all entries are stores, to their role.
+  func readComponents(_ section: DraftFact, asStoresWithRole role: String?? = nil) {
     for (name, body) in entries(of: section) {
-      let kinds = Self.facts(of: body.node).filter {
-        vocabulary.meaning(of: $0.keys, in: .store)?.0.handler == "product"
-      }.compactMap(\.node.scalarText)
-      let isStore = kinds.contains {
-        isProduct($0)
-          || ["stores", "caches", "brokers"].contains(vocabulary.lookUp($0, in: "sections"))
+      if isNode(body) {
+        readNode(body)
+      } else if role != nil || isStore(name, body) {
+        readStore(name, body, role: role ?? nil)
+      } else {
+        readEntry(name, body, in: .service, under: ["services"])
       }
-      isStore
-        ? readStore(name, body, role: nil) : readEntry(name, body, in: .service, of: "services")
     }
   }
 
-  /// Asks where the nodes of each store are, and which store holds the data.
-  var storeQuestions: [DraftQuestion.Pending] {
-    let stores = spec["stores"]?.entries ?? []
-    let databases = stores.filter { !["cache", "broker"].contains($0.value["role"]?.text) }.map(
-      \.key)
-    let shared = places.layout.filter { $0.store == nil }
-    guard !stores.isEmpty else {
-      let facts = shared.map(\.fact)
-      return facts.isEmpty ? [] : [productQuestion(facts), replicaQuestion(facts, of: "db")]
-    }
-    if databases.count != 1 { leftovers += shared.map(\.fact) }
-    return stores.map(\.key).compactMap { store -> DraftQuestion.Pending? in
-      let facts =
-        (places.layout.filter { $0.store == store } + (databases == [store] ? shared : [])).map(
-          \.fact)
-      guard !facts.isEmpty else { return nil }
-      guard !regions.isEmpty, spec["stores", store, "replicas"] == nil else {
-        leftovers += facts
-        return nil
-      }
-      return replicaQuestion(facts, of: store)
-    } + [{ [self] spec in homeQuestion(in: spec, databases: databases) }]
-  }
-
-  private func replicaQuestion(_ facts: [DraftFact], of store: String) -> DraftQuestion.Pending {
-    { [self] spec in
-      guard spec["stores", store] != nil, !regions.isEmpty else { return nil }
-      return DraftQuestion(
-        text:
-          "The draft has \(facts.quoted). Where is each replica of `\(store)`, with the leader first?",
-        suggestion: replicas(for: facts, in: spec).joined(separator: ", "), facts: facts,
-        isPartial: true
-      ) { answer in
-        guard answer != DraftQuestion.nothing else { return [] }
-        // Declare any region that the draft names only in its list of replicas.
-        let new = answer.listed.filter { name in
-          spec["topology", "regions", name] == nil
-            && facts.contains { $0.value.names.contains(name) }
+  /// Reads the stores and services that a service names, such as `database: postgres`.
+  func readDependencies(_ fact: DraftFact, of service: String) -> Bool {
+    if fact.node.pairs != nil { return readUnlistedStores(fact) }
+    declarations.append { [self] in
+      for item in fact.items {
+        guard let name = item.node.scalarText else {
+          leftovers.append(item)
+          continue
         }
-        return [DraftEdit(["stores", store, "replicas"], .texts(answer.listed))]
-          + new.map { DraftEdit(["topology", "regions", $0], [:], isDeclaration: true) }
+        let known = spec["stores"]?.keys ?? []
+        let isDeclared = known.contains(name) || spec["services", name] != nil
+        if !isDeclared, !readUnlistedStores(item) { leftovers.append(item) }
+        let names =
+          isDeclared ? [name] : (spec["stores"]?.keys ?? []).filter { !known.contains($0) }
+        if !names.isEmpty { add(names, to: ["services", service, "depends_on"], from: item) }
       }
     }
+    return true
   }
 
-  /// Suggests replica locations, spread over the regions and zones. The number of replicas is the
-  /// smallest count that `facts` specify.
-  private func replicas(for facts: [DraftFact], in spec: YAMLValue) -> [String] {
-    let counts = facts.compactMap { fact in
-      let count =
-        fact.value.text.flatMap { Int($0) } ?? fact.value["factor"]?.text.flatMap { Int($0) }
-      return count ?? fact.node.items?.count
-    }
-    let ordered = unique([places.primary?.name].compactMap(\.self) + regions)
-    return (0..<min(max(counts.min() ?? 1, 1), 15)).map { index in
-      let region = ordered[index % ordered.count]
-      let zones = spec["topology", "regions", region, "zones"]?.names ?? []
-      return zones.isEmpty ? region : "\(region)/\(zones[index / ordered.count % zones.count])"
-    }
-  }
-
-  private func productQuestion(_ facts: [DraftFact]) -> DraftQuestion.Pending {
-    { [self] spec in
-      DraftQuestion(
-        text:
-          "The draft has \(facts.quoted). Is that a store that you already run? Name its product, "
-          + "or have dsdesign propose the replicas (none).", suggestion: DraftQuestion.nothing,
-        facts: facts, isPartial: regions.isEmpty
-      ) { [self] answer in
-        guard isProduct(answer) else {
-          return [DraftQuestion.nothing, "no"].contains(answer) ? [] : nil
+  /// Reads a list of links such as `api -> db` as the dependencies of services.
+  func readConnections(_ fact: DraftFact) -> Bool {
+    guard fact.node.items != nil else { return false }
+    deferred.append { [self] in
+      for item in fact.items {
+        let link = item.value
+        let ends =
+          link.text?.split(separator: "->").flatMap { String($0).listed }
+          ?? [link["from"], link["to"]].compactMap(\.?.text)
+        guard ends.count == 2, link.keys.count <= 2, spec["services", ends[0]] != nil,
+          spec["services", ends[1]] ?? spec["stores", ends[1]] != nil
+        else {
+          leftovers.append(item)
+          continue
         }
-        return [DraftEdit(["stores", "db", "product"], .text(answer))]
-          + (spec["data"]?.keys ?? []).map { DraftEdit(["data", $0, "store"], "db") }
+        add([ends[1]], to: ["services", ends[0], "depends_on"], from: item)
       }
     }
+    return true
   }
 
-  private func homeQuestion(in spec: YAMLValue, databases: [String]) -> DraftQuestion? {
+  /// Asks which store holds the items that name none.
+  func homeQuestion(in spec: YAMLValue) -> DraftQuestion? {
     let items = (spec["data"]?.entries ?? []).filter {
-      $0.value["store"] == nil && $0.value["stores"] == nil
+      $0.value["store"] ?? $0.value["stores"] == nil
     }.map(\.key)
+    let databases = soleHome.map { [$0] } ?? stores(.database)
     // Ask nothing if the draft has no database, because the designer will propose one.
     guard !items.isEmpty, let usual = databases.first else { return nil }
     let operations = spec["operations"]?.entries ?? []
     let homes = items.map { item in
-      let named = operations.filter { Self.items(of: $0.value).contains(item) }.flatMap {
-        uses[$0.key]?.stores ?? []
-      }
-      return named.isEmpty
-        ? Self.item(named: [item], among: databases) ?? usual : unique(named).joined(separator: "+")
+      let users = operations.filter { Self.items(of: $0.value).contains(item) }
+      let named =
+        users.flatMap { uses[$0.key]?.stores ?? [] }
+        + users.flatMap {
+          spec["services", $0.value["service"]?.text ?? "", "depends_on"]?.names ?? []
+        }
+      return named.first(where: databases.contains) ?? Self.item(named: [item], among: databases)
+        ?? usual
     }
-    let stores = (spec["stores"]?.keys ?? []).map { "`\($0)`" }
     let choice =
-      " There are \(English.list(stores)). Name one for all or one for each, and join copies with '+'."
+      " There are \(English.list(databases.map { "`\($0)`" })). Name one for all or one for each, and join copies with '+'."
     return DraftQuestion(
       text: "Which store holds \(English.list(items.map { "`\($0)`" }))?"
-        + (stores.count > 1 ? choice : ""),
-      suggestion: (Set(homes).count == 1 ? [homes[0]] : homes).joined(separator: ", ")
+        + (databases.count > 1 ? choice : ""),
+      suggestion: (Set(homes).count == 1 ? [homes[0]] : homes).joined(separator: ", "),
+      isSettled: databases.count == 1
     ) { answer in
       let names = answer.listed
       guard names.count == 1 || names.count == items.count else { return nil }

@@ -8,8 +8,8 @@ extension DraftReader {
   /// A fact with a recognized key, whose value the user must clarify or confirm.
   struct Ambiguity {
     let fact: DraftFact
-    let meaning: DraftVocabulary.Meaning
-    let term: DraftVocabulary.Term
+    let meaning: Meaning
+    let term: Term
     let paths: [[String]]
 
     /// The duration, if the fact is a latency target that lacks only its percentile.
@@ -36,7 +36,7 @@ extension DraftReader {
 
   /// Converts informal text to a valid value for the spec path; `nil` if it is invalid or
   /// ambiguous.
-  private static func value(_ text: String, _ term: DraftVocabulary.Term, at path: [String])
+  private static func value(_ text: String, _ term: Term, at path: [String])
     -> YAMLValue?
   {
     var texts = spellings(of: text, unit: term.unit)
@@ -50,7 +50,10 @@ extension DraftReader {
       path.suffix(1).flatMap(DraftVocabulary.words) + ["node", "nodes", "failure", "failures"]
     texts.append(
       DraftVocabulary.words(in: text).filter { !own.contains($0) }.joined(separator: "-"))
-    var values = texts.map(YAMLValue.text)
+    // An alias, such as `crdt`, stands for a value only if the key takes a fixed set of words.
+    let takesAnyText = SpecFormat.accepts("any-text", at: path)
+    let aliased = takesAnyText ? [] : DraftVocabulary.shared.standardValues(for: text)
+    var values = (aliased + texts).map(YAMLValue.text)
     if path.last == "latency" {
       let named = text.split { !$0.isLetter && !$0.isNumber && $0 != "." }.lazy.compactMap {
         DraftVocabulary.percentile(String($0))
@@ -64,29 +67,54 @@ extension DraftReader {
   /// Writes the fact's value to the spec key `meaning.target`, or queues a question if the value is
   /// ambiguous. Returns `false` if neither is possible.
   func readValue(
-    _ fact: DraftFact, as meaning: DraftVocabulary.Meaning, _ term: DraftVocabulary.Term,
+    _ fact: DraftFact, as meaning: Meaning, _ term: Term,
     under owner: [String]
   ) -> Bool {
+    if !meaning.targets.isEmpty {
+      return offer(
+        meaning.targets.map { [DraftEdit(owner + $0, fact.value)] }, for: fact, meaning.question)
+    }
     guard let target = meaning.target, let owners = owners(under: owner, term, target) else {
       return false
     }
+    let paths = owners.map { $0 + target }
     guard let text = fact.node.scalarText else {
-      if owners.count == 1, !meaning.needsConfirmation, carry(fact, to: owners[0] + target) {
-        return true
+      if owners.count == 1, !meaning.needsConfirmation, carry(fact, to: paths[0]) { return true }
+      guard fact.node.items != nil, SpecFormat.isList(at: paths[0]) || fact.isRequirement else {
+        return false
       }
-      return false
+      for item in fact.items where !readValue(item, as: meaning, term, under: owner) {
+        statements.append(item)
+      }
+      return true
     }
     if target.first == "*" { return askForData(fact, key: target[1], term, meaning) }
-    let paths = owners.map { $0 + target }
+    func edits(_ meant: YAMLValue) -> [DraftEdit] {
+      owners.flatMap { owner in
+        meant.isMap && !meant.isValid(at: owner + target)
+          ? meant.entries.map { DraftEdit(owner + $0.key.path, $0.value) }
+          : [DraftEdit(owner + target, meant)]
+      }
+    }
     let synonym = meaning.value(for: text)
     if synonym == "note" {
       descriptive.append(fact)
-    } else if let others = synonym?.entries, !others.isEmpty {
-      for owner in owners { set(owner + ["requirements"], to: .map(others), from: fact) }
-    } else if !meaning.needsConfirmation,
-      let value = Self.value(synonym?.text ?? text, term, at: paths[0])
+    } else if let options = synonym?.items, !options.isEmpty {
+      return offer(options.map(edits), for: fact, nil)
+    } else if let meant = synonym?.isMap == true
+      ? synonym
+      : meaning.needsConfirmation ? nil : Self.value(synonym?.text ?? text, term, at: paths[0])
     {
-      for path in paths { set(path, to: value, from: fact) }
+      for edit in edits(meant) {
+        SpecFormat.isList(at: edit.path)
+          ? add(edit.value.names, to: edit.path, from: fact)
+          : set(edit.path, to: edit.value, from: fact)
+      }
+      if synonym != nil, !isSpec { remark(fact, as: edits(meant)) }
+    } else if !isSpec, text.contains(" "), term.side == nil, target.first == "requirements",
+      isProse(fact)
+    {
+      statements.append(fact)
     } else if meaning.question != nil {
       ambiguities.append(Ambiguity(fact: fact, meaning: meaning, term: term, paths: paths))
     } else {
@@ -95,9 +123,29 @@ extension DraftReader {
     return true
   }
 
+  /// Asks which of several meanings a fact has. Returns `false` if its value suits none.
+  private func offer(_ options: [[DraftEdit]], for fact: DraftFact, _ question: String?) -> Bool {
+    let options = options.filter { $0.allSatisfy { $0.value.isValid(at: $0.path) } }
+    guard !options.isEmpty else { return false }
+    let numbered = options.enumerated().map { index, edits in
+      English.list(edits.map { "`\($0.text(from: $0.path.dropLast()))`" }) + " (\(index + 1))"
+    }
+    questions.append { _ in
+      DraftQuestion(
+        text:
+          "The draft has \([fact].quoted). \(question.map { $0 + " " } ?? "")Is it \(numbered.joined(separator: " or "))?",
+        suggestion: "1", facts: [fact], options: options
+      ) { answer in
+        let index = Int(answer).flatMap { (1...options.count).contains($0) ? $0 - 1 : nil }
+        return index.map { options[$0] } ?? (answer == DraftQuestion.nothing ? [] : nil)
+      }
+    }
+    return true
+  }
+
   /// The paths of the spec entries that a key applies to. A key such as `read_latency` applies to
   /// every read operation; the result is `nil` if those operations cannot be identified.
-  private func owners(under owner: [String], _ term: DraftVocabulary.Term, _ target: [String])
+  private func owners(under owner: [String], _ term: Term, _ target: [String])
     -> [[String]]?
   {
     guard let side = term.side else { return [owner] }
@@ -150,7 +198,9 @@ extension DraftReader {
       text: "The draft has \(facts.quoted). \(first.meaning.question ?? "")",
       suggestion: implied ?? first.meaning.suggestion ?? DraftQuestion.nothing, facts: facts
     ) { answer in
-      let text = first.meaning.value(for: answer)?.text ?? answer
+      let text =
+        first.meaning.value(for: answer)?.text.flatMap { $0 == "note" ? nil : $0 } ?? answer
+      // For a loss, `none` is a value and does not leave the fact out.
       guard let value = value(text, .init(percentile: first.term.percentile), at: paths[0]) else {
         return [DraftQuestion.nothing, "no"].contains(answer) ? [] : nil
       }
@@ -176,7 +226,7 @@ extension DraftReader {
 
   /// Asks which data items a value applies to, if the draft states it for the whole system.
   private func askForData(
-    _ fact: DraftFact, key: String, _ term: DraftVocabulary.Term, _ meaning: DraftVocabulary.Meaning
+    _ fact: DraftFact, key: String, _ term: Term, _ meaning: Meaning
   ) -> Bool {
     let text = fact.node.scalarText ?? ""
     guard
@@ -184,10 +234,13 @@ extension DraftReader {
         meaning.value(for: text)?.text ?? text, term, at: ["data", "item", key])
     else { return false }
     questions.append { spec in
-      let items = (spec["data"]?.keys ?? []).filter { spec["data", $0, key] == nil }
+      let written = fact.owner.flatMap { spec["operations", $0] }.map { Self.names($0["writes"]) }
+      let all = written ?? spec["data"]?.keys ?? []
+      let items = all.filter { spec["data", $0, key] == nil }
       return DraftQuestion(
         text: "The draft has \([fact].quoted). Which data does that apply to?",
-        suggestion: items.joined(separator: ", "), facts: [fact]
+        suggestion: items.isEmpty ? DraftQuestion.nothing : items.joined(separator: ", "),
+        facts: [fact], isSettled: items.count == 1 && key == "conflict"
       ) { answer in
         answer == DraftQuestion.nothing
           ? []
@@ -196,43 +249,5 @@ extension DraftReader {
       }
     }
     return true
-  }
-
-  /// The kind of invariant, such as `non-negative`, that a free-text statement appears to describe.
-  func invariant(in fact: DraftFact) -> String? {
-    let words = Self.words(of: fact)
-    let pairs = zip(words, words.dropFirst()).map { "\($0)-\($1)" }
-    return fact.text.hasSuffix(">= 0")
-      ? "non-negative"
-      : (pairs + words).lazy.compactMap { self.vocabulary.lookUp($0, in: "invariants") }.first
-  }
-
-  private static func words(of fact: DraftFact) -> [String] {
-    DraftVocabulary.words(in: fact.text.replacing(".", with: " "))
-  }
-
-  var invariantQuestions: [DraftQuestion.Pending] {
-    statements.compactMap { fact in
-      guard let kind = invariant(in: fact) else { return nil }
-      let words = Self.words(of: fact)
-      return { spec in
-        let items = spec["data"]?.keys ?? []
-        let written = fact.owner.flatMap { spec["operations", $0, "writes"] }
-        let own = items.first { $0 == fact.owner } ?? written?.names.first ?? written?.keys.first
-        let item = own ?? Self.item(named: words, among: items) ?? items.first
-        return DraftQuestion(
-          text: "The draft has \([fact].quoted). Which invariant is that, and of which data? "
-            + "An invariant is unique, non-negative, upper-bound, sum-preserved or exactly-one.",
-          suggestion: item.map { "\(kind) \($0)" } ?? DraftQuestion.nothing, facts: [fact]
-        ) { answer in
-          let parts = answer.split(separator: " ", maxSplits: 1).map(String.init)
-          guard parts.count == 2, items.contains(parts[1]) else {
-            return answer == DraftQuestion.nothing ? [] : nil
-          }
-          let path = ["data", parts[1], "invariants"]
-          return [DraftEdit(path, .texts(unique((spec[at: path]?.names ?? []) + [parts[0]])))]
-        }
-      }
-    }
   }
 }

@@ -1,29 +1,42 @@
-import Diagnostics
+import SystemModel
 import YAMLDocument
 
 /// Maps the informal keys and values that people write in drafts to those of the spec format.
 package struct DraftVocabulary: Sendable {
-  /// The part of a draft that a key is written in.
-  enum Scope: String {
-    case general, operation, topology, region, store, service, data
+  /// The part of a spec that a key is written in: a kind of record, or none.
+  struct Scope: Hashable {
+    let name: String
+
+    init(_ record: String) {
+      name = ["description": "general", "system": "general", "data-item": "data"][record] ?? record
+    }
+
+    static let general = Scope("general"), operation = Scope("operation"),
+      topology = Scope("topology")
+    static let region = Scope("region"), store = Scope("store"), service = Scope("service")
+    static let data = Scope("data"), coordination = Scope("coordination")
   }
 
-  /// How to read a group of synonymous keys. `templates/drafts/vocabulary.yaml` describes the
-  /// fields.
+  /// How to read a group of synonymous keys. The vocabulary file describes the fields.
   struct Meaning: Sendable {
     let entry: YAMLValue
 
-    var target: [String]? { entry["to"]?.text?.split(separator: ".").map(String.init) }
+    var target: [String]? { entry["to"]?.text?.path }
+    /// The keys that it may stand for, if there are several.
+    var targets: [[String]] { (entry["to"]?.items ?? []).compactMap(\.text?.path) }
+    var part: String? { entry["part"]?.text }
+    var isAlways: Bool { entry["always"] != nil }
     var handler: String? { entry["as"]?.text }
     var question: String? { entry["ask"]?.text }
     var suggestion: String? { entry["suggest"]?.text }
     var needsConfirmation: Bool { entry["confirm"] != nil }
 
-    /// Translates a value written in a draft. The result is either a value for the spec key
-    /// `target`, or a map of other spec keys and their values.
+    /// Translates a value written in a draft. The result is a value for the spec key `target`, a
+    /// map of other paths and their values, or a list of such meanings.
     func value(for written: String) -> YAMLValue? {
       let word = DraftVocabulary.words(in: written).joined(separator: "-")
-      return entry["values"]?.entries.first { $0.key.hasWord(word) }?.value
+      return entry["values"]?.entries.first { $0.key.split(separator: " ").contains(word[...]) }?
+        .value
     }
   }
 
@@ -37,10 +50,26 @@ package struct DraftVocabulary: Sendable {
     var side: String?
   }
 
-  private let root: YAMLValue
+  package static let shared = DraftVocabulary()
 
-  package init(_ text: String) {
-    root = YAMLComposer.compose(SourceFile(name: "", text: text)).root.map(YAMLValue.init) ?? [:]
+  let root = VocabularyFile.root
+  /// For each table, the terms by their synonyms. A plain list has one term.
+  private let tables: [String: [String: [String]]]
+  private let valueAliases = VocabularyFile.inverted(VocabularyFile.root["aliases", "values"])
+  /// The meanings by scope and key, in file order.
+  private var meanings: [[String]: [Meaning]] = [:]
+
+  private init() {
+    tables = VocabularyFile.root.entries.reduce(into: [:]) {
+      $0[$1.key] = VocabularyFile.inverted($1.value.text == nil ? $1.value : [$1.key: $1.value])
+    }
+    for entry in root["keys"]?.items ?? [] {
+      for scope in entry["in"]?.words ?? [] {
+        for key in entry["from"]?.words ?? [] {
+          meanings[[scope, key], default: []].append(Meaning(entry: entry))
+        }
+      }
+    }
   }
 
   /// The first questions for a user who has no draft, each with the draft key that stores its
@@ -53,31 +82,32 @@ package struct DraftVocabulary: Sendable {
 
   /// Returns the canonical term for which the named vocabulary table lists `text` as a synonym.
   func lookUp(_ text: String, in table: String) -> String? {
-    let word = Self.words(in: text).joined(separator: "-")
-    return root[table]?.entries.first { $0.value.text?.hasWord(word) == true }?.key
+    tables[table]?[Self.words(in: text).joined(separator: "-")]?.first
   }
 
+  /// The values of the format for which `text` is an alias, such as `merge` for `crdt`.
+  func standardValues(for text: String) -> [String] { valueAliases[text.lowercased()] ?? [] }
+
   func isListed(_ text: String, in list: String) -> Bool {
-    root[list]?.text?.hasWord(Self.words(in: text).joined(separator: "-")) == true
+    lookUp(text, in: list) != nil
   }
 
   /// Looks up a path of keys, first as written and then without qualifiers such as `max` or `p99`.
-  func meaning(of keys: [String], in scope: Scope) -> (Meaning, Term)? {
+  func meanings(of keys: [String], in scope: Scope) -> [(meaning: Meaning, term: Term)] {
     let words = keys.filter { !isListed($0, in: "groups") || $0 == keys.last }.flatMap(Self.words)
     var term = term(of: words)
-    if let exact = meaning(named: words.joined(separator: "-"), in: scope) {
+    if let exact = meanings[[scope.name, words.joined(separator: "-")]] {
       term.side = nil
-      return (exact, term)
+      return exact.map { ($0, term) }
     }
     if term.name.isEmpty { term.name = term.percentile != nil ? "latency" : "" }
     if term.name.isEmpty, term.unit?.hasPrefix("/") == true { term.name = "rate" }
-    return meaning(named: term.name, in: scope).map { ($0, term) }
+    return (meanings[[scope.name, term.name]] ?? []).map { ($0, term) }
   }
 
-  private func meaning(named name: String, in scope: Scope) -> Meaning? {
-    root["keys"]?.items.first {
-      $0["in"]?.text?.hasWord(scope.rawValue) == true && $0["from"]?.text?.hasWord(name) == true
-    }.map(Meaning.init)
+  /// Whether a key has a meaning that this code reads.
+  func isRead(_ key: String, by handler: String, in scope: Scope) -> Bool {
+    meanings(of: [key], in: scope).contains { $0.meaning.handler == handler }
   }
 
   private func term(of words: [String]) -> Term {
@@ -114,23 +144,12 @@ package struct DraftVocabulary: Sendable {
     return known ?? (isPlain ? word : nil)
   }
 
-  /// Splits text such as `readP99_ms` or `Read latency` into lowercase words.
-  static func words(in text: String) -> [String] {
-    var spaced = ""
-    for character in text {
-      if character.isUppercase, spaced.last.map({ $0.isLowercase || $0.isNumber }) == true {
-        spaced.append(" ")
-      }
-      spaced.append(character)
-    }
-    return spaced.lowercased().split { !$0.isLetter && !$0.isNumber && $0 != "." }.map(String.init)
-  }
+  static func words(in text: String) -> [String] { VocabularyFile.words(in: text) }
 }
 
 extension String {
-  fileprivate func hasWord(_ word: String) -> Bool {
-    split(whereSeparator: \.isWhitespace).contains(word[...])
-  }
+  /// The keys of a dotted path.
+  var path: [String] { split(separator: ".").map(String.init) }
 
   /// The entries of a list that is written as text, such as `a, b` or `[a; b]`.
   var listed: [String] {

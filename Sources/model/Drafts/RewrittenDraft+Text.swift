@@ -9,16 +9,15 @@ extension RewrittenDraft {
   private static let mark = "#? "
 
   /// The spec as YAML, with its open questions. A header repeats the draft's `comments` and lists
-  /// the facts that were not carried over.
+  /// how its facts were read.
   package func text(comments: [String] = []) -> String {
     let open = openQuestions
-    let notes = [
+    let header = [
       comments.isEmpty ? [] : ["The draft had these comments:"] + comments.map { "- " + $0 },
       remarks,
-      omitted.isEmpty
-        ? [] : ["Not carried over, and so not checked:"] + unique(omitted).map { "- " + $0 },
+      notes.isEmpty ? [] : ["These keys change no result:"] + notes.map { "- " + $0 },
     ]
-    let head = notes.flatMap { $0.flatMap(Self.comment) }
+    let head = header.flatMap { $0.flatMap(Self.comment) }
     let body = Self.lines(of: spec, suggesting: open, width: Self.width)
     return (head + body.prefix(1) + Self.questions(open) + body.dropFirst()).joined(separator: "\n")
       + "\n"
@@ -41,11 +40,8 @@ extension RewrittenDraft {
     return [""] + comment(help) + ["questions:"]
       + open.enumerated().flatMap { index, open -> [String] in
         let keys = open.edits.filter { !$0.isDeclaration }.map { $0.path.joined(separator: ".") }
-        // Truncate the question, because its quotes from the draft can exceed the spec's string
-        // limit.
-        let start = String(String.UnicodeScalarView(open.question.text.unicodeScalars.prefix(4000)))
-        let text = start == open.question.text ? start : start + "... (see the draft for the rest)"
-        return ["  \(index + 1):", "    ask: \(YAMLText.scalar(text))"]
+
+        return ["  \(index + 1):", "    ask: \(YAMLText.scalar(open.question.text.shortened))"]
           + (keys.isEmpty ? [] : ["    keys: \(YAMLText.flow(.texts(keys)))"])
       } + [""]
   }

@@ -1,3 +1,4 @@
+import Knowledge
 import SystemGraph
 import Diagnostics
 import SystemModel
@@ -15,46 +16,44 @@ package struct RewrittenDraft {
   private(set) var spec: YAMLValue
   private var pending: [DraftQuestion.Pending]
   private var skipped: [DraftQuestion.Pending] = []
-  /// The text of the draft's facts that were not carried over to the spec.
-  private(set) var omitted: [String]
+  /// The text of the facts that no analysis would use.
+  let notes: [String]
   let remarks: [String]
-  private let carried: [(fact: DraftFact, edit: DraftEdit)]
   private let uses: UseReading
 
+  /// The most values in a draft, and the most entries in one of its lists or maps.
+  package static let limits = (values: 5000, entries: 200)
+
   /// Whether a document has an `operations` section, under that name or a synonym.
-  package static func hasOperations(_ root: YAMLNode, _ vocabulary: DraftVocabulary) -> Bool {
-    DraftReader.sections(of: root, vocabulary).contains {
-      $0.kind == "operations" && !$0.fact.node.isNull
+  package static func hasOperations(_ root: YAMLNode) -> Bool {
+    DraftReader.sections(of: root).contains { $0.kind == "operations" && !$0.fact.node.isNull }
+  }
+
+  /// Whether a document is within the `limits`, counting what its aliases repeat.
+  package static func isWithinLimits(_ root: YAMLNode) -> Bool {
+    var (open, count) = ([root], 0)
+    while let node = open.popLast() {
+      let inner = node.items ?? node.pairs?.map(\.value) ?? []
+      let listed =
+        node.scalarText?.utf8.count { $0 == UInt8(ascii: ",") || $0 == UInt8(ascii: ";") } ?? 0
+      count += 1 + listed
+      guard count <= limits.values, max(inner.count, listed) <= limits.entries else { return false }
+      open += inner
     }
+    return true
   }
 
   /// Converts a draft to a spec. `name` is the system's name if the draft gives none.
-  package init(
-    _ root: YAMLNode, name: String, vocabulary: DraftVocabulary, uses: UseReading,
-    isProduct: @escaping (String) -> Bool
-  ) {
-    let reader = DraftReader(root, vocabulary: vocabulary, isProduct: isProduct)
+  package init(_ root: YAMLNode, name: String, knowledge: KnowledgeBase, uses: UseReading) {
+    let reader = DraftReader(root, knowledge: knowledge)
     reader.spec.fill(["system": ["name": .text(name)]])
-    (spec, carried, remarks, self.uses) = (
-      reader.spec, reader.carried, unique(reader.remarks), uses
-    )
-    (pending, omitted) = (reader.questions, reader.descriptive.map(\.text))
+    (spec, remarks, self.uses) = (reader.spec, unique(reader.remarks), uses)
+    (pending, notes) = (reader.questions, unique(reader.descriptive.map(\.text)))
+    // If other facts have set all the keys of an ambiguous fact, no question asks about it.
+    let unasked = reader.ambiguities.filter { $0.paths.allSatisfy { reader.spec[at: $0] != nil } }
+    spec = spec.leavingOut(reader.leftovers + unasked.map(\.fact))
     let corrections = removeInvalid()
     pending += corrections
-    let unknown = reader.leftovers.groups(by: \.text).map { $0[0] }
-    // If other facts have already set all the spec keys of an ambiguous fact, the user is not asked
-    // about that fact, so list it as omitted.
-    omitted += reader.ambiguities.filter {
-      $0.paths.allSatisfy { reader.spec[at: $0] != nil }
-    }.map(\.fact.text)
-    guard !unknown.isEmpty else { return }
-    pending.append { _ in
-      DraftQuestion(
-        text:
-          "dsdesign found no place for \(unknown.quoted), and will not check that. Go on without it?",
-        suggestion: "yes", facts: unknown
-      ) { $0.lowercased().hasPrefix("y") ? [] : nil }
-    }
   }
 
   private func errors(in spec: YAMLValue) -> (file: SourceFile, errors: [Diagnostic]) {
@@ -105,7 +104,11 @@ package struct RewrittenDraft {
   /// The question that is to be answered or skipped next.
   package mutating func nextQuestion() -> DraftQuestion? {
     while let first = pending.first {
-      if let question = first(spec) { return question }
+      if let question = first(spec) {
+        guard question.isSettled, skipped.isEmpty, let edits = question.edits(question.suggestion)
+        else { return question }
+        spec = spec.applying(edits)
+      }
       // This question is not needed now, but the answer to an earlier, skipped question could make
       // it necessary, so keep it with the skipped questions.
       if !skipped.isEmpty { skipped.append(first) }
@@ -122,10 +125,7 @@ package struct RewrittenDraft {
     guard let question = nextQuestion() else { return nil }
     guard let edits = question.edits(text) else { return "it is none of the possible answers" }
     if let error = errors(in: spec.applying(edits)).errors.first { return error.message }
-    spec = spec.applying(edits)
-    if edits.isEmpty || question.isPartial {
-      omitted += question.facts.map { $0.text + (edits.isEmpty ? "" : " (beyond your answer)") }
-    }
+    spec = spec.applying(edits).leavingOut(edits.isEmpty ? question.facts : [])
     pending.removeFirst()
     return nil
   }
@@ -142,35 +142,23 @@ package struct RewrittenDraft {
   }
 
   package var openQuestionTexts: [String] { openQuestions.map(\.question.text) }
+}
 
-  // MARK: Hints
+extension YAMLValue {
+  /// The spec with these facts under `left_out`, where every report lists them.
+  fileprivate func leavingOut(_ facts: [DraftFact]) -> YAMLValue {
+    guard !facts.isEmpty else { return self }
+    var spec = self
+    let known = spec["left_out"]?.items.compactMap(\.text) ?? []
+    spec["left_out"] = .texts(unique(known + facts.map { $0.text.shortened }))
+    return spec
+  }
+}
 
-  /// Help text that says what to write in place of each draft key, indexed by the key's source
-  /// offset.
-  package var hints: [UInt32: String] {
-    func lines(_ edits: [DraftEdit]) -> String {
-      English.list(
-        unique(edits.map { "`\($0.path.joined(separator: ".")): \(YAMLText.flow($0.value))`" }))
-    }
-    var hints: [UInt32: String] = [:]
-    for group in carried.groups(by: \.fact.span.start) {
-      let kept = group.compactMap { _, edit in spec[at: edit.path].map { DraftEdit(edit.path, $0) }
-      }
-      let outer = kept.filter { edit in
-        !kept.contains { $0.path != edit.path && edit.path.starts(with: $0.path) }
-      }
-      if !outer.isEmpty { hints[group[0].fact.span.start] = "replace it with \(lines(outer))" }
-    }
-    let questions = openQuestions
-    let declarations = questions.flatMap(\.edits).filter(\.isDeclaration)
-    for open in questions where !open.edits.isEmpty {
-      let used = open.edits.flatMap { $0.value.names + $0.value.keys }
-      let edits = open.edits + declarations.filter { used.contains($0.path[1]) }
-      for fact in open.question.facts where hints[fact.span.start] == nil {
-        hints[fact.span.start] =
-          "say exactly what it means; for example, replace it with \(lines(edits))"
-      }
-    }
-    return hints
+extension String {
+  /// The start of a quote from a draft, which can exceed the length of a spec's texts.
+  var shortened: String {
+    let start = String(String.UnicodeScalarView(unicodeScalars.prefix(4000)))
+    return start == self ? self : start + "... (see the draft for the rest)"
   }
 }

@@ -69,7 +69,8 @@ private struct Fixer {
         finding: finding, reason: fixes.isEmpty ? nil : failure(of: finding) ?? .notChecked)
     }
     return FixResult(
-      files: current.analysis.facts.file.files, before: before, after: current, applied: applied,
+      files: current.analysis.facts.file.standardFiles, before: before, after: current,
+      applied: applied,
       skipped: skipped)
   }
 

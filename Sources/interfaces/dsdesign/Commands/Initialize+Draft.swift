@@ -17,18 +17,20 @@ extension Initialize {
     let rewritten = session.rewrite(file)
     // An oversized or unparsable file is still a draft if it has `operations:`, a key that
     // deployment files lack.
-    let isTooLarge = file.bytes.count > Session.draftLimit
-    guard rewritten != nil || (root == nil || isTooLarge) && text.contains(/(?m)^operations:/)
-    else { return nil }
+    let isTooLarge =
+      file.bytes.count > Session.draftLimit || root.map(RewrittenDraft.isWithinLimits) == false
+    let isDraft = root.map(RewrittenDraft.hasOperations) ?? text.contains(/(?m)^operations:/)
+    guard rewritten != nil || (root == nil || isTooLarge) && isDraft else { return nil }
     guard !isTooLarge else {
       throw DiagnosticError(
-        "a draft can have at most \(Session.draftLimit / 1000) kB", file: file.name,
+        "a draft can have at most \(Session.draftLimit / 1000) kB, \(RewrittenDraft.limits.values) values, and \(RewrittenDraft.limits.entries) entries in one list",
+        file: file.name,
         help: "rewrite one part of the system at a time")
     }
     guard var draft = rewritten, !problems.contains(where: { $0.severity == .error }) else {
       throw DiagnosticError(Confusables.explaining(problems, in: file))
     }
-    if try session.validate([file]).spec != nil { return text }
+    if try session.validate([file]).spec?.spellings.isEmpty == true { return text }
     guard draft.errors.isEmpty else {
       throw DiagnosticError(
         "the draft names no operation", file: file.name,

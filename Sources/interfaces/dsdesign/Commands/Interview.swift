@@ -58,7 +58,7 @@ struct Interview {
     Terminal.flush()
     say("Type an answer, or press Return to accept the suggestion. '-' skips a question.")
     var entries: YAMLValue = [:]
-    for (key, question, suggestion) in BuiltIn.draftVocabulary.opening {
+    for (key, question, suggestion) in DraftVocabulary.shared.opening {
       guard let answer = answer(to: question, prompt: "[\(suggestion)]") else { break }
       if answer != "-" { entries[key] = .text(answer.isEmpty ? suggestion : answer) }
     }
