@@ -6,7 +6,7 @@ import Testing
   private static let draft = """
     name: Lockers
     operations:
-      - {name: reserve_locker, type: write, consistency: strong}
+      - {name: reserve_locker, type: write, consistency: high}
       - {name: list_lockers, type: read, latency_ms: 300}
     requirements: {availability: 99.9, compliance: [gdpr]}
     topology: {regions: [eu-west-1, eu-central-1]}
@@ -43,9 +43,9 @@ import Testing
     #expect(try isIncomplete(spec))
     let answered = spec.replacing("#? ", with: "")
     let report = try Tool.run("analyze", "-", input: answered).output
+    #expect(try Tool.run("analyze", "-", input: spec).output.contains("open question"))
     #expect(
-      try !isIncomplete(answered) && report.contains("could not verify `constraints`"),
-      "\(report.prefix(400))")
+      !report.contains("open question") && report.contains("leaves out these facts"), "\(report)")
   }
 
   @Test func `a draft from another editor gives the same spec, with its comments`() throws {

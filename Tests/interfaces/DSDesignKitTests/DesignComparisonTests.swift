@@ -128,7 +128,7 @@ import Testing
   ])
   func `a misplaced budget points to the constraints`(line: String) throws {
     let file = SourceFile(name: "system.yaml", text: Self.requirements + line)
-    let help = try Session().validate([file]).diagnostics.compactMap(\.help)
-    #expect(help.count == 1 && help[0].contains("`constraints.budget`"))
+    let found = try Session().validate([file]).diagnostics.map { $0.message + ($0.help ?? "") }
+    #expect(found.count == 1 && found[0].contains("`constraints.budget"))
   }
 }

@@ -44,10 +44,28 @@ import YAMLDocument
     ("requirements: {cap: AP}", "requirements.on_partition", "continue"),
     ("topology: {datacenters: [ams, fra]}", "topology.regions", "{ams: {}, fra: {}}"),
     ("requirements: {fault_model: byzantine}", "requirements.byzantine", "true"),
-    ("requirements: {single_leader: true}", "constraints", "[\"single_leader: true\"]"),
+    ("requirements: {single_leader: true}", "left_out", "[\"requirements.single_leader: true\"]"),
     ("topology: {central_db: mysql, stores: 85}", "stores", "{central-db: {product: mysql}}"),
     ("system: Notes\ndescription: For short texts", "system.name", "Notes"),
     ("database: {engine: PostgreSQL}", "stores.db.product", "postgresql"),
+    (
+      "requirements: {consistency: read-after-write}", "requirements.consistency",
+      "read-your-writes"
+    ),
+    ("name: chat", "system.name", "chat"),
+    ("requirements: {consistency: strong}", "requirements.consistency", "linearizable"),
+    ("requirements: {durability: no data loss}", "requirements.data_loss", "none"),
+    ("requirements: [99.95% uptime]", "requirements.availability", "99.95%"),
+    ("services: {main: {image: 'postgres:16'}}", "stores.main.product", "\"postgres:16\""),
+    ("services: {main: {type: sql}}", "data.notes.store", "main"),
+    ("sinks: [{name: lake, type: clickhouse}]", "stores.lake.product", "clickhouse"),
+    ("database: {engine: mysql, primary: 1, read_replicas: 2}", "stores.db.replicas", "3"),
+    ("database: {engine: kafka, acks: 1}", "stores.db.settings", "{acks: 1}"),
+    (
+      "topology: {nodes: 3, read_quorum: 1, write_quorum: 2}", "stores.db.guarantees.quorum",
+      "{read: 1, write: 2}"
+    ),
+    ("lock: {backend: redis, lease_ttl: 10s}", "coordination.lock.lease", "{ttl: 10s}"),
   ])
   func `a fact with one meaning is carried over`(line: String, path: String, expected: String)
     throws
@@ -56,7 +74,7 @@ import YAMLDocument
   }
 
   @Test(arguments: [
-    ("durability: false", "data_loss"), ("consistency: read-after-write", "consistency"),
+    ("durability: false", "data_loss")
   ])
   func `a word is not taken for one that the format reads otherwise`(line: String, key: String)
     throws
@@ -66,10 +84,11 @@ import YAMLDocument
   }
 
   @Test(arguments: [
-    ("consistency: strong", "strict-serializable", "consistency", "strict-serializable"),
+    ("consistency: high", "strict-serializable", "consistency", "strict-serializable"),
     ("latency_ms: 40", "p50", "latency", "{p50: 40ms}"),
     ("partition_tolerance: true", "continue", "on_partition", "continue"),
     ("durability: high", "5m", "data_loss", "5m"),
+    ("durability: high", "none", "data_loss", "none"),
   ])
   func `a fact with several meanings waits for its answer`(
     line: String, answer: String, key: String, expected: String
@@ -81,6 +100,25 @@ import YAMLDocument
     #expect(draft.answer(answer) == nil)
     #expect(try value("requirements.\(key)", in: draft) == expected)
     #expect(try spec(draft.text()).openQuestions.isEmpty)
+  }
+
+  @Test func `an operation that names a replica reads the same data from it`() throws {
+    let draft = try rewrite(
+      """
+      database: {engine: postgres, read_replicas: 2}
+      operations: [{name: save, writes: database}, {name: show, reads: read_replicas}]
+      """)
+    #expect(try value("operations.show.reads_from", in: draft) == "follower")
+    #expect(
+      try value("operations.show.reads", in: draft) == value("operations.save.writes", in: draft))
+    #expect(draft.openQuestionTexts.isEmpty)
+  }
+
+  @Test(arguments: [(200, true), (201, false), (9000, false)])
+  func `a draft has a limit on the entries of a list`(count: Int, isRead: Bool) {
+    let regions = (1...count).map { "r\($0)" }.joined(separator: ", ")
+    let text = Self.operations + "topology: {regions: [\(regions)], rtt: 70ms}"
+    #expect((Session().rewrite(SourceFile(name: "draft.yaml", text: text)) != nil) == isRead)
   }
 
   @Test func `a spec that lacks only its version keeps all of its entries`() throws {
@@ -115,8 +153,14 @@ import YAMLDocument
     let uncommented = open.replacing("#? ", with: "")
     #expect(try spec(uncommented).openQuestions.allSatisfy(\.value.keys.isEmpty))
     var answered = try tree(uncommented)
-    answered["questions"] = nil
-    #expect(try Set(leaves(answered)) == Set(leaves(tree(draft.text()))), "\(open)")
+    // A question without a line stays open, and its facts move to `left_out` once it is declined.
+    let asked = (answered.take("questions")?.entries ?? []).compactMap { $0.value["ask"]?.text }
+    var accepted = try tree(draft.text())
+    accepted["left_out"] = .list(
+      (accepted["left_out"]?.items ?? []).filter { fact in
+        !asked.contains { $0.contains("`\(fact.text ?? "")`") }
+      })
+    #expect(Set(leaves(answered)) == Set(leaves(accepted)), "\(open)")
   }
 
   private static func draft(seed: Int) -> (text: String, numbers: [Int]) {

@@ -37,9 +37,12 @@ import YAMLDocument
     YAMLValue(try #require(YAMLComposer.compose(SourceFile(name: "", text: text)).root, "\(text)"))
   }
 
+  private func problems(in spec: YAMLValue) throws -> [Diagnostic] {
+    try Session().validate([SourceFile(name: "system.yaml", text: YAMLText.flow(spec))]).diagnostics
+  }
+
   private func errors(in spec: YAMLValue) throws -> [Diagnostic] {
-    try Session().validate([SourceFile(name: "system.yaml", text: YAMLText.flow(spec))])
-      .diagnostics.filter { $0.severity == .error }
+    try problems(in: spec).filter { $0.severity == .error }
   }
 
   /// The ways to follow a help. There are none if it is prose, or names no replacement.
@@ -100,6 +103,10 @@ import YAMLDocument
       spec[at: place + [entry.key]] = entry.value
       let before = try errors(in: spec)
       guard let help = before.first(where: { $0.strayKey?.key == entry.key })?.help else {
+        // A spelling that is read needs no hint.
+        if try problems(in: spec).contains(where: { $0.message.contains("is read as") }) {
+          followed += 1
+        }
         continue
       }
       // An error in the value is reported together with its key.
@@ -126,7 +133,8 @@ import YAMLDocument
     var spec = try tree(Self.base)
     let entry = try #require(tree(text).entries.first)
     spec[at: place.split(separator: ".").map(String.init) + [entry.key]] = entry.value
-    #expect(try errors(in: spec).first?.help?.contains("x-") == false)
+    let problem = try #require(problems(in: spec).first)
+    #expect(!"\(problem.message) \(problem.help ?? "")".contains("x-"))
   }
 
   @Test(arguments: [

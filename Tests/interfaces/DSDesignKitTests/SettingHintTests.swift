@@ -18,18 +18,17 @@ import Testing
     ("postgresql:16", "synchronous_standby_names: 'ANY 1 (a, b)'"), ("redis", "appendonly: yes"),
     ("mongodb", "w: majority"), ("mysql", "sync_binlog: 0"),
   ])
-  func `a setting on its store gets a snippet that is understood`(product: String, entry: String)
-    throws
-  {
-    let help = try #require(diagnostics(store: "product: '\(product)', \(entry)").first?.help)
-    let snippet = try #require(help.firstMatch(of: /`(settings: .*)`/)?.1, "\(help)")
-    #expect(try diagnostics(store: "product: '\(product)', \(snippet)").map(\.message) == [])
+  func `a setting on its store is read as that setting`(product: String, entry: String) throws {
+    let found = try diagnostics(store: "product: '\(product)', \(entry)")
+    #expect(found.map(\.severity) == [.warning])
+    let snippet = try #require(found.first?.message.firstMatch(of: /as `settings\.(.*)`/)?.1)
+    let standard = "product: '\(product)', settings: {\(snippet)}"
+    #expect(try diagnostics(store: standard).map(\.message) == [])
   }
 
-  @Test func `a setting elsewhere names its store, and another product's setting does not`() throws
-  {
-    let help = try diagnostics(store: "product: kafka", operation: "acks: 1").first?.help
-    #expect(help?.contains("`settings` of 'main'") == true)
+  @Test func `a setting on an operation is read, but not another product's setting`() throws {
+    let reading = try diagnostics(store: "product: kafka", operation: "acks: 1").first?.message
+    #expect(reading?.contains("`settings.acks: 1`") == true)
     #expect(
       try diagnostics(store: "product: redis, acks: 1").first?.help?.contains("settings") == false)
   }

@@ -41,6 +41,46 @@ extension FuzzTarget {
     trial.expect(spec != nil, "the rewritten draft is invalid")
   }
 
+  /// Drafts that put the vocabulary's words in random places.
+  static let draftWords = FuzzTarget(name: "draft-words", share: 100) { dice in
+    let keys = (VocabularyFile.root["keys"]?.items ?? []).flatMap { $0["from"]?.words ?? [] }
+    let sections = VocabularyFile.root["sections"]?.entries.flatMap(\.value.words) ?? []
+    let scalars = [
+      "0", "-1", "3", "99999999999", "true", "5ms", "1e400", "redis", "sql", "postgres", "db", "a",
+      "b",
+      "eu", "cache", "replica", "leaderless", "active-active", "strong", "read", "99% uptime", "''",
+      "~",
+    ]
+    func value(depth: Int, _ dice: inout FuzzRandom) -> String {
+      switch dice.below(depth == 0 ? 1 : 4) {
+      case 0, 1: dice.pick(scalars)
+      case 2:
+        "["
+          + (0..<dice.below(4)).map { _ in value(depth: depth - 1, &dice) }.joined(separator: ", ")
+          + "]"
+      default: map(depth: depth - 1, &dice)
+      }
+    }
+    func map(depth: Int, _ dice: inout FuzzRandom) -> String {
+      let names = Set(
+        (0..<dice.below(5)).map { _ in dice.pick(dice.below(5) == 0 ? sections : keys) })
+      return "{"
+        + names.sorted().map { "\($0): \(value(depth: depth, &dice))" }.joined(separator: ", ")
+        + "}"
+    }
+    let places = [
+      "topology", "requirements", "system", "stores: {db", "services: {a", "data: {b",
+      "operations: {a",
+    ]
+    let lines = places.map { "\($0): \(map(depth: 2, &dice))\($0.contains("{") ? "}" : "")" }
+    var input = Input(((dice.below(2) == 0 ? ["dsdesign: 1"] : []) + lines).joined(separator: "\n"))
+    input.isExpectedValid = false
+    return input
+  } check: { input, dice, trial in
+    _ = trial.timed { try? Session().validate([input.file]) }
+    draft.check(input, &dice, &trial)
+  }
+
   static let analysis = FuzzTarget(name: "analysis", share: 30, isParallel: true) {
     Input(SpecGenerator.make(&$0))
   } check: { input, dice, trial in

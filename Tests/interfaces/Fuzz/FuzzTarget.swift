@@ -12,7 +12,7 @@ struct FuzzTarget: Sendable {
 
   static let all: [FuzzTarget] = [
     .spec, .analysis, .evidence, .yaml, .json, .history, .expression, .markdown, .answers,
-    .schedule, .rules, .hcl, .scan, .protocolFile, .blueprintSpec, .draft,
+    .schedule, .rules, .hcl, .scan, .protocolFile, .blueprintSpec, .draft, .draftWords,
   ]
 }
 
