@@ -318,7 +318,7 @@ words:
   data-item.data_loss:
     none: No acknowledged write may be lost (RPO 0).
     any: All of the data may be lost.
-  data-item.tombstones: {forever: A tombstone is never removed.}
+  data-item.tombstones: {forever: A tombstone is never removed., none: A delete leaves no tombstone.}
   data-item.keep_for: {forever: The items are permanent.}
   destinations.concurrency: {unbounded: One destination can occupy any number of workers.}
   operation.tolerates: &tolerances

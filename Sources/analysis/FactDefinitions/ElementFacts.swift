@@ -25,6 +25,15 @@ package enum DataFacts {
           ? $0.node.storesOutsideRegion(in: $0.graph).map(\.record) : [])
     },
     .init(
+      "has_field_writers", .bool, "Two operations overwrite different `fields` of the same row."
+    ) { located in
+      let writes = located.node.writers.flatMap(\.plan.writes).filter {
+        $0.item === located.node && !$0.fields.isEmpty && !$0.fields.contains("all")
+          && [nil, .overwrite].contains($0.update.value)
+      }
+      return .bool(writes.contains { Set($0.fields).isDisjoint(with: writes[0].fields) })
+    },
+    .init(
       "is_misplaced", .bool, "It is not stored where `written_in` and `home` put its writes."
     ) { .bool($0.node.placement(in: $0.graph)?.status == .notMet) },
     .init(

@@ -168,6 +168,13 @@ package enum OperationFacts {
       "The operations that list it under `repairs`, and that run within its `deadline`."
     ) { .records($0.node.plan.repairers.timely.map(\.record)) },
     .init(
+      "may_repeat_calls", .bool,
+      "It tolerates duplicates, is idempotent, or states retries for background work without money."
+    ) { .bool($0.node.mayRepeatCalls) },
+    .init("has_one_clock", .bool, "One process stamps every write to its data.") {
+      .bool($0.node.hasOneClock)
+    },
+    .init(
       "claims", .list(.record("data")),
       "The data that it moves to a new state only from other states, so that one of two concurrent runs stops."
     ) { located in

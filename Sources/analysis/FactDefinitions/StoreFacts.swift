@@ -553,6 +553,15 @@ package enum StoreFacts {
       from: .requirements
     ) { .bool($0.node.provided.has(.spansZones)) },
     .init(
+      "client_hides_aborted", .bool,
+      "False, or unknown if the spec names neither the consumers' isolation level nor the client library that decides its default."
+    ) { located in
+      let isAssumed = located.node.product?.settings.contains {
+        $0.values.contains("read_committed") && $0.assumption(in: located.node) != nil
+      }
+      return .flag(isAssumed == true ? nil : false)
+    },
+    .init(
       "automatic_failover", .bool, "A failed leader is replaced automatically.",
       from: .requirements
     ) { .flag($0.node.scheme.isAutomatic) },

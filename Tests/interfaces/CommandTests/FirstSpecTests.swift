@@ -68,14 +68,14 @@ import Testing
       ["init", "--from", "draft.yaml", "-o", "system.yaml"], in: folder.url)
     for (prompt, answer) in [
       ("[locker]: ", "bookings"), ("[bookings]: ", ""), ("[linearizable]: ", "very"),
-      ("[linearizable]: ", "causal"), ("[p99]: ", "95"), ("eu-central-1]: ", "eu-west-1"),
+      ("[linearizable]: ", "causal"), ("[p99]: ", "95"),
     ] {
       try terminal.expect(prompt)
       terminal.send(answer + "\n")
     }
     #expect(try terminal.end() == 0)
     let spec = try text("system.yaml")
-    for part in ["reads: [bookings]", "causal", "p95: 300ms", "from: [eu-west-1]", "gdpr"] {
+    for part in ["reads: [bookings]", "causal", "p95: 300ms", "gdpr"] {
       #expect(spec.contains(part))
     }
     #expect(!spec.contains("questions:"))

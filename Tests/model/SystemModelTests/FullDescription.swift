@@ -170,7 +170,7 @@ let fullDescription = """
     d: {of: code, affects: [checkout], scope: canary, mixed_versions: untested, validated: true, rollback: true, blocks_writes: 10s}
   automation:
     a: {acts_on: [checkout], does: scale, concurrency: 5, backoff: none, floor: true, checks_current_state: once, kill_switch: true, instances: 2, fencing: token}
-  practices: {idempotency: true, guarded_writes: true, outbox: true, finishing: false, fencing: true, dead_letters: true, run_limits: true, state_checks: true, cache_clearing: true, own_writes: true, backups: true, restore_tests: false, load_tests: true, retry_deadlines: true}
+  practices: {idempotency: true, guarded_writes: true, outbox: true, finishing: false, fencing: true, dead_letters: true, run_limits: true, state_checks: true, cache_clearing: true, own_writes: true, backups: true, restore_tests: false, load_tests: true, tombstones: true, committed_reads: true, retry_deadlines: true}
   questions: {"1": {ask: How large is the team, keys: [team.engineers]}}
   left_out: ["monitoring: on"]
   accepted_risks:

@@ -39,7 +39,11 @@ extension OperationNode {
     if value.optionalDependencies.isStated {
       let listed = value.optionalDependencies.values.map(\.text)
       let lock: [ComponentNode] = plan.lock.value?.store.map { [$0] } ?? []
-      return unique(usedComponents + lock).filter { listed.contains($0.name) }
+      // Running without a lock is safe only if the lock merely saves work.
+      let isNeeded = plan.lock.value?.value.purpose?.value != .efficiency
+      return unique(usedComponents + lock).filter {
+        listed.contains($0.name) && !(isNeeded && lock.contains(identical: $0))
+      }
     }
     let hasFallback = value.fallback?.value.isPresent
     var optional: [ComponentNode] = stores.filter { store in

@@ -6,6 +6,15 @@ package struct IndirectDependencies: Sendable {
     for node in graph.stores as [ComponentNode] + graph.services where !node.dependsOn.isEmpty {
       reached[ObjectIdentifier(node)] = node.transitiveDependencies
     }
+    // A stand-in that is at least as available covers the dependencies that it does not share.
+    for spare in graph.services where spare.isExternal {
+      guard let main = spare.value.standsInFor.flatMap({ graph.service($0.value.text) }),
+        main.isExternal, let stated = main.value.availability?.value.fraction,
+        spare.value.availability?.value.fraction ?? 0 >= stated,
+        spare.transitiveDependencies.allSatisfy(main.transitiveDependencies.contains(identical:))
+      else { continue }
+      reached[ObjectIdentifier(main)] = spare.transitiveDependencies
+    }
   }
 
   /// Returns what the operation's service and its required dependencies depend on.

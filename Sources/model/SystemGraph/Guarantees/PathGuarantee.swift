@@ -359,6 +359,8 @@ package enum PathGuarantee {
         }:
       [.monotonicReads]
     case .leader? where operation.readsWithoutLeader: nil
+    case .position?
+    where operation.readStores.contains(where: { operation.flag(.positions, of: $0) == false }): nil
     case .leader?, .position?, .sticky?: [.readYourWrites, .monotonicReads]
     default: operation.plan.overlaysOwnWrites ? [.readYourWrites] : nil
     }

@@ -91,11 +91,15 @@ extension DataNode {
   /// Whether a row of the item would leave its home region if the store held it.
   package func leaves(_ homes: [String], in store: StoreNode, _ graph: Graph) -> Bool {
     let backups = store.value.backups?.value.at.values.map(\.region) ?? []
-    let regions = store.allRegions.filter {
+    // A store in memory is wherever the services that use the item run.
+    let hosts =
+      store.isInProcess && stores.contains(identical: store)
+      ? readers.flatMap { $0.service?.places ?? [] } : []
+    let regions = (store.allRegions + hosts.map(\.region)).filter {
       graph.description.topology?.value.regions[$0]?.value.kind == nil
     }
     guard (regions + backups).allSatisfy(homes.contains) else { return true }
-    guard value.home != nil, homes.count > 1, !regions.isEmpty else { return false }
+    guard value.home != nil, homes.count > 1, !regions.isEmpty, hosts.isEmpty else { return false }
     return store.value.per == nil || !homes.allSatisfy(regions.contains)
       || !backups.isEmpty && !homes.allSatisfy(backups.contains)
   }

@@ -30,7 +30,7 @@ public struct DataItem: Record {
   package var resident: Stated<Bool>?
   package var keepFor: Stated<Retention>?
   package var outline: StatedList<String> = .init()
-  package var tombstones: Stated<Retention>?
+  package var tombstones: Stated<TombstoneLifetime>?
   package var compression: Stated<Double>?
   package var largestTenant: Stated<Percentage>?
 
@@ -107,7 +107,7 @@ public struct DataItem: Record {
       affects: [.latency, .availability, .budget])
     Field(
       "tombstones", \.tombstones,
-      "Time for which a deleted row leaves a marker that rejects older writes, or `forever`.",
+      "Time for which a deleted row leaves a marker that rejects older writes, `forever` or `none`.",
       affects: [.consistency])
     Field("pruned", \.pruned, "Whether old items are deleted, evicted or archived.", affects: [])
     Field(

@@ -17,6 +17,8 @@ public struct Practices: Record {
   public var restoreTests: Stated<Bool>?
   package var retryDeadlines: Stated<Bool>?
   package var loadTests: Stated<Bool>?
+  package var tombstones: Stated<Bool>?
+  package var committedReads: Stated<Bool>?
 
   public init() {}
 
@@ -61,6 +63,11 @@ public struct Practices: Record {
       affects: [.exactlyOnce])
     Field(
       "load_tests", \.loadTests, "A load test has shown that each store sustains its load.",
+      affects: [])
+    Field(
+      "tombstones", \.tombstones, "Merged data keeps a tombstone for each delete.", affects: [])
+    Field(
+      "committed_reads", \.committedReads, "Consumers skip the records of aborted transactions.",
       affects: [])
   }
 

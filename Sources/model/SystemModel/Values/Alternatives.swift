@@ -182,6 +182,23 @@ package struct Retention: Statable {
   }
 }
 
+/// The time for which a delete is remembered: a period, `forever` or `none`.
+package struct TombstoneLifetime: Statable {
+  package let duration: Duration
+
+  package static var syntax: Syntax { .either([Duration.syntax, .words(["forever", "none"])]) }
+  package static var type: FieldType { .duration }
+  package var reflected: FieldValue { .duration(duration) }
+  package var magnitude: Double? { Retention(duration: duration).magnitude }
+
+  package static func read(_ node: YAMLNode, by reader: inout DescriptionReader) -> Self? {
+    if node.scalarText == "none" { return Self(duration: .zero) }
+    return reader.read(node, "forever", as: Self(duration: .endless), or: "none") {
+      Self(duration: $0)
+    }
+  }
+}
+
 extension DescriptionReader {
   /// Reads a value that may also be written as a keyword.
   fileprivate mutating func read<Value, Usual: Statable>(

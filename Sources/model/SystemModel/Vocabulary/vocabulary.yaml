@@ -264,8 +264,9 @@ phrases:
 affects:
   none: >-
     security auth authentication authorization encryption tls monitoring logging observability alerting tracing compliance
-    language framework protocol priority
+    language framework protocol transport style priority
   availability recovery_time survive tolerate_faults: health healthcheck heartbeat detector detection gossip balancer lb
+  budget: cloud provider
   latency availability deadline budget: eviction bandwidth cpu memory autoscaling ratio payload compression
 
 # in       The parts of a spec in which the keys have this meaning: `general` outside any named entry, or a kind of record.
