@@ -5,14 +5,14 @@ extension VerificationReport {
   /// Returns the violations that a rule already describes, and one finding for each other violation
   /// that passes the reporting threshold. The fix search skips all remaining violations.
   ///
-  /// `found` holds the findings from rule evaluation. `includingUnlikely` also reports the
-  /// violations below the threshold that block approval of the design.
+  /// `found` holds the findings from rule evaluation. A violation below the threshold is still
+  /// reported if it blocks approval of the design.
   package func findings(
-    given found: [FindingKey], searchesFixes: Bool, includingUnlikely: Bool = false
+    given found: [FindingKey], searchesFixes: Bool
   )
     -> [SearchFinding]
   {
-    let violations = includingUnlikely ? violations.map(\.reportedIfRisk) : violations
+    let violations = violations.map(\.reportedIfRisk)
     guard !violations.isEmpty else { return [] }
     var unclaimed = Dictionary(zip(found, found.indices)) { $1 }
     var matches: [FindingKey: [Int]] = [:]

@@ -134,6 +134,9 @@ package final class VerificationReport: Sendable {
     }
   }
 
+  /// The operations that every run of the model stops or never starts, so that no pass covers them.
+  package var neverRun: [String] { checker.planner.neverRun(in: checks) }
+
   /// The operations for which a check holds, ignoring the searches that involve an operation in
   /// `excluded`. The result is empty if the remaining searches prove nothing.
   package func operations(passing check: Check, without excluded: Set<String> = []) -> [String] {

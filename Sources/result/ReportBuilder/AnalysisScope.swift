@@ -58,7 +58,10 @@ package struct AnalysisScope {
     let races = clause(outlined) {
       "races that involve \($0), because the spec has no `steps` for \(outlined.count == 1 ? "it" : "them") yet"
     }
-    return [lockedRows, races].compactMap(\.self)
+    let unrun = clause(analysis.verification.neverRun) {
+      "the work of \($0), because every run in the model is stopped by a state test or never starts"
+    }
+    return [unrun, lockedRows, races].compactMap(\.self)
   }
 
   /// A caveat for operations that guard an insert with a row lock. The model checker has only one

@@ -78,21 +78,8 @@ struct FindingPipeline {
   mutating func merge(_ verification: VerificationReport, _ checked: [RequirementResult])
     -> [RequirementResult]
   {
-    let results = merge(verification, checked, includingUnlikely: false)
-    // Unlikely counterexamples are normally hidden, but they still block approval. Report them if
-    // there is no serious finding, so that the plan has a step for them.
-    guard !verification.unlikelyViolations.isEmpty,
-      !filter.applied(to: merged).reported.contains(where: \.finding.isSeriousProblem)
-    else { return results }
-    return merge(verification, checked, includingUnlikely: true)
-  }
-
-  private mutating func merge(
-    _ verification: VerificationReport, _ checked: [RequirementResult], includingUnlikely: Bool
-  ) -> [RequirementResult] {
     let violations = verification.findings(
-      given: described, searchesFixes: options.depth == .full && options.remediesPerRule > 0,
-      includingUnlikely: includingUnlikely)
+      given: described, searchesFixes: options.depth == .full && options.remediesPerRule > 0)
     let all = stage.merging(violations, into: ruleFindings)
     var rated = locks.rated(filter.withoutRedundant(all, rules: knowledge.findings).found)
     var results = checked

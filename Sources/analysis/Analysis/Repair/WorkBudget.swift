@@ -9,6 +9,8 @@ package struct WorkBudget: Sendable {
     case design(limit: Int)
   }
 
+  private static let manyStores = 16
+
   package var analyses: Int
   /// The number of states that the model checker may still explore in the remaining analyses.
   package var states: Int
@@ -24,7 +26,11 @@ package struct WorkBudget: Sendable {
       case .plan: (120_000, max(minimum, rounds), 600_000)
       case .design(let limit): (300_000, limit, 0)
       }
-    analyses = min(most, max(minimum, bytes / max(analysis.facts.file.bytes.count, 1)))
+    // The time of an analysis also grows with the pairs of stores in one operation.
+    let pairs = analysis.facts.graph.operations.map(\.stores.count).filter { $0 > Self.manyStores }
+      .map { $0 * $0 }
+    let size = pairs.reduce(analysis.facts.file.bytes.count, +)
+    analyses = min(most, max(minimum, bytes / max(size, 1)))
     self.states = states
   }
 }

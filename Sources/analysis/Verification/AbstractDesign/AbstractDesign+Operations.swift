@@ -46,6 +46,8 @@ extension AbstractDesign {
     var keyCoversEntity: Bool?
     /// The name of the step's idempotency key, if the key is derived from an entity.
     var entityKey: String?
+    /// The item from whose row the idempotency key is derived.
+    var keyEntity: Int?
     var tolerates: [Tolerance] = []
     /// The item for which the step must take effect at most once per row, as in one charge per
     /// order.
@@ -185,6 +187,7 @@ extension AbstractDesign {
     /// provide.
     var lacksDeliverySafeguard = false
     var requiresExactlyOnce = false
+    var requiresOrder = false
     var mayLoseNothing = false
     var continuesInPartition = false
     var clientRegions: [String] = []

@@ -131,6 +131,7 @@ extension DesignReader {
     operation.ignoresErrors = stated.onError?.value == .ignore
     let required = plan.requirements
     operation.requiresExactlyOnce = required.exactlyOnce?.value == true
+    operation.requiresOrder = required.ordering != nil
     operation.mayLoseNothing = required.dataLoss?.value.duration == .zero
     operation.continuesInPartition = required.onPartition?.value == .continue
     operation.atomicity = required.atomicity?.value
@@ -247,6 +248,7 @@ extension DesignReader {
     step.tolerates = planned.tolerates
     step.oncePer = planned.oncePer.map(position)
     if planned.key?.entity != nil { step.entityKey = planned.key?.name.value }
+    step.keyEntity = planned.key?.entity.flatMap { facts.graph.item($0.value) }.map(position)
     step.condition = listed?.when?.value
     step.reverses = listed?.reverses?.value ?? step.isErrorHandler
     step.ignoresErrors = listed?.onError?.value == .ignore

@@ -112,7 +112,7 @@ struct DesignReader: Sendable {
       let hasOwnShare =
         stated.escrow?.value == true && item.isBounded && !item.isUnique
         && facts.graph.data[index].stores.allSatisfy {
-          $0.isDeployedPerSite && !$0.provided.has(.multiWriter)
+          !$0.provided.has(.multiWriter) || stated.conflict?.value == .merge
         }
       item.hasConcurrentWriters =
         record.flag("concurrent_writes") == true && conflicts != "reject" && !hasOwnShare

@@ -25,6 +25,26 @@ extension Planner {
     }
   }
 
+  /// Whether nothing in the workflow can stop, repeat or complete the operation's work. Its own search
+  /// then stays valid, and has a larger fault budget.
+  func standsAlone(_ index: Int) -> Bool {
+    let operation = design.operations[index]
+    let events = operation.consumes.map(\.event) + operation.publishes.map(\.event)
+    return !operation.testsState && !operation.handlesErrors && operation.repairers.isEmpty
+      && events.allSatisfy { design.pollingPublishers[$0]?.allSatisfy { $0 == index } ?? true }
+      && operation.steps.allSatisfy { step in
+        step.oncePer == nil
+          && step.writes.allSatisfy {
+            design.item(of: $0).transient.isEmpty && step.details(of: $0).to == 0
+          }
+      }
+  }
+
+  func workflowAndSoloGroups(_ property: Property, of operation: Int) -> [Group] {
+    workflowGroups(property, seeds: [operation])
+      + (standsAlone(operation) ? soloGroups(property, operation: operation) : [])
+  }
+
   /// Whether the spec says that operation `other` precedes, continues or repairs operation `index`.
   private func isLinked(_ index: Int, to other: Int) -> Bool {
     let operation = design.operations[index]

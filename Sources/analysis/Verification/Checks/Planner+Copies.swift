@@ -62,7 +62,9 @@ extension Planner {
   }
 
   private func sourceInferences(_ copy: Int) -> [Inference] {
-    design.cells[copy].hasInferredSource ? [.source(copy: copy)] : []
+    // An operation that requires an order says that its writes follow a source.
+    let isOrdered = design.cells[copy].writers.contains { design.operations[$0].requiresOrder }
+    return design.cells[copy].hasInferredSource && !isOrdered ? [.source(copy: copy)] : []
   }
 
   // MARK: Read your writes
@@ -118,7 +120,7 @@ extension Planner {
             return writer.trigger != .request || isElsewhere
           }
         } else {
-          let preceding = operation.predecessors + design.upstream(of: reader)
+          let preceding = operation.predecessors + senders(to: reader).map(\.operation)
           writers = preceding.uniqued().filter { design.operations[$0].writes(source) }
         }
         writers.removeAll { acceptsOldState(reader, of: source, before: $0) }
@@ -132,6 +134,22 @@ extension Planner {
       if operation.requiresReadYourWrites { groups += queuedWriteGroups(reader, of: cell) }
     }
     return groups
+  }
+
+  /// The operations whose events lead to `reader`, nearest first, each with the consumers in between.
+  private func senders(to reader: Int) -> [(operation: Int, relays: [Int])] {
+    var found = design.upstream(of: reader).map { (operation: $0, relays: [Int]()) }
+    var seen = Set(found.map(\.operation) + [reader])
+    var next = 0
+    while next < min(found.count, Self.maximumGroups) {
+      let (relay, later) = found[next]
+      next += 1
+      guard design.operations[relay].trigger == .message else { continue }
+      found += design.upstream(of: relay).filter { seen.insert($0).inserted }.map {
+        ($0, [relay] + later)
+      }
+    }
+    return found
   }
 
   /// Whether a stale read is harmless: the writer changes only the row's state, and the reader
@@ -175,7 +193,15 @@ extension Planner {
       }
       roles += path + [.stream(copy: copy)]
     }
-    let trigger = downstream(of: writer).first { $0.operation == reader }
+    var relays = senders(to: reader).first { $0.operation == writer }?.relays ?? []
+    // A longer chain only delays the reader, so the model lets the reader follow the writer instead.
+    if copy != nil || relays.count > Self.maximumHops { relays = [] }
+    var last = writer
+    for relay in relays {
+      roles += downstream(of: last).filter { $0.operation == relay }.prefix(1)
+      last = relay
+    }
+    let trigger = downstream(of: last).first { $0.operation == reader }
     let follows = trigger == nil || design.operations[reader].predecessors.contains(writer)
     roles.append(follows ? .init(reader) : trigger ?? .init(reader))
     return Group(

@@ -10,6 +10,13 @@ extension Planner {
     .compactMap(\.service).uniqued().map { design.services[$0].name }
   }
 
+  /// The operations that no search ran to their end, although a check that includes them holds.
+  func neverRun(in checks: [Check]) -> [String] {
+    let completing = Set(checks.flatMap { $0.completes.filter(\.value).keys })
+    let passing = Set(checks.filter { $0.result == .holds }.flatMap(\.completes.keys))
+    return passing.subtracting(completing).sorted().map { design.operations[$0].name }
+  }
+
   /// Describes the checks that a user might expect but that the spec or the model does not support.
   func gaps(in checks: [Check]) -> [String] {
     let checked = Set(checks.map(\.id))
@@ -62,9 +69,7 @@ extension Planner {
     report(unfed.filter { plans[$0].delivery.hasCursor }.map { design.operations[$0].name }) {
       "Rows that commit behind the cursor of \($0): no operation writes the polled data."
     }
-    let completing = Set(checks.flatMap { $0.completes.filter(\.value).keys })
-    let passing = Set(checks.filter { $0.result == .holds }.flatMap(\.completes.keys))
-    report(passing.subtracting(completing).sorted().map { design.operations[$0].name }) {
+    report(neverRun(in: checks)) {
       "The work of \($0): in the model, every run is stopped by a state test or never starts."
     }
     let locks = design.locks.filter { $0.isForCorrectness && lacks(.mutualExclusion, $0.name) }

@@ -164,8 +164,9 @@ struct Planner: Sendable {
     let needsWorkflow =
       design.operations[operation].isInWorkflow
       && plan.actions.contains { [.doubles, .doublesIfSeen].contains($0.instruction.onRepeat) }
-    if needsWorkflow { return workflowGroups(.atMostOnce, seeds: [operation]) }
-    var groups = soloGroups(.atMostOnce, operation: operation)
+    var groups = needsWorkflow ? workflowGroups(.atMostOnce, seeds: [operation]) : []
+    if needsWorkflow, !standsAlone(operation) { return groups }
+    groups += soloGroups(.atMostOnce, operation: operation)
     // A conflict with another request restarts the transaction, which repeats any call inside it.
     if plan.actions.contains(where: { $0.instruction.opcode == .call }),
       let cell = plan.actions.lazy.compactMap({ $0.validated.first }).first
@@ -192,7 +193,7 @@ struct Planner: Sendable {
     guard plans[operation].effectCount > 1, design.operations[operation].atomicity != .notRequired
     else { return [] }
     return design.operations[operation].isInWorkflow && effects(of: operation).canSeparate
-      ? workflowGroups(.atomicity, seeds: [operation])
+      ? workflowAndSoloGroups(.atomicity, of: operation)
       : soloGroups(.atomicity, operation: operation)
   }
 
@@ -209,7 +210,7 @@ struct Planner: Sendable {
       return []
     case .request, .schedule, .message, .webhook:
       return canLose && subject.isInWorkflow
-        ? workflowGroups(.noLostMessage, seeds: [operation])
+        ? workflowAndSoloGroups(.noLostMessage, of: operation)
         : soloGroups(.noLostMessage, operation: operation)
     case .poll(let item, _):
       let cell = design.items[item].cell

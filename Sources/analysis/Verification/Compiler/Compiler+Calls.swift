@@ -82,8 +82,13 @@ extension Compiler {
   mutating func mayBeRejected(_ position: Int) -> Bool {
     let step = operation.steps[position]
     if operation.ignoresErrors || step.ignoresErrors || step.isErrorHandler { return false }
+    // A retry under the same key gets the same rejection, so it cannot complete an earlier call.
+    let followsCall = plan.actions.contains { action in
+      action.instruction.isRequired && action.service.map { design.services[$0].isExternal } == true
+    }
     let needsAnswer =
-      operation.atomicity == .allOrNothing && step.calls.contains { design.services[$0].isExternal }
+      (operation.atomicity == .allOrNothing || operation.atomicity == .eventual && followsCall)
+      && step.calls.contains { design.services[$0].isExternal }
     guard step.position != nil, operation.isSaga || step.isRetriable != nil || needsAnswer,
       !operation.isRepaired, design.practices.finishing != true,
       plan.actions.contains(where: \.instruction.isRequired)

@@ -80,6 +80,7 @@ extension Compiler {
       write.details = operation.steps[position].details(of: cell)
       write.step = position
       write.followsRead = operation.reads(cell)
+      write.followsCall = plan.actions.contains { $0.instruction.opcode == .call }
       write.isReserved = isReserved(cell)
       if design.item(of: cell).isEntity {
         write.acceptedStates =

@@ -213,6 +213,19 @@ extension ModelBuilder {
     let isRepeatSeparate =
       group.property == .atomicity && first.change == .insertNew
       && !program.code.contains(where: \.isKeyedByEntity)
+    // If the key of the request is also that of its rows, a second request has other rows.
+    if group.property == .atomicity, program.delivery.isSubject, operation.trigger == .request,
+      operation.hasKey,
+      program.accesses.allSatisfy({ $0.creates && !design.item(of: group.cells[$0.cell]).isUnique })
+    {
+      arrival.later = .never
+    }
+    // A webhook that only adds a new row needs no call about the tracked row.
+    if case .webhook = operation.trigger, operation.causes.isEmpty, !operation.testsState,
+      program.accesses.allSatisfy({ $0.change == .insertNew })
+    {
+      arrival.needsEnabling = false
+    }
     if needsEnabling, !first.creates { arrival.subjects = 1 << first.cell }
     // Allow only one request. A second would create a different parent row and owned object.
     if group.property == .noOrphan,

@@ -24,12 +24,12 @@ extension ModelBuilder {
   // MARK: Idempotency keys
 
   /// Returns the bit for the call's idempotency key if several programs send that key and one of
-  /// them handles a rejection. Otherwise, returns 0.
+  /// them can be rejected. Otherwise, returns 0.
   func sharedKey(of action: PlannedAction, role: Int) -> UInt8 {
     guard action.instruction.opcode == .call, action.instruction.isKeyedByEntity else { return 0 }
     let keyed = calls.filter(\.action.instruction.isKeyedByEntity)
     let shared = keyed.filter { call in
-      call.action.instruction.mayBeRefused
+      (call.action.instruction.mayBeRefused || call.action.instruction.mayFail)
         && keyed.contains { $0.role != call.role && repeats($0, call) }
     }
     return shared.firstIndex { repeats(Call(role: role, action: action), $0) }.map { 1 << $0 } ?? 0

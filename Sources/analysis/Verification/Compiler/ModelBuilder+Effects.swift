@@ -40,10 +40,12 @@ extension ModelBuilder {
       let repairs =
         isAtomicity && subject.repairers.contains(index)
         || isErrorStep && siblings.contains { repaired.contains($0.identity) }
-      var same = watched.mask { $0.equals(effect) }
+      var same = isSameWork(effect, by: index) ? watched.mask { $0.equals(effect) } : 0
+      if !isAtomicity, endsEntity(effect, role: role) { program.code[position].reverts = .max }
       if isAtomicity, isErrorStep, !repairs, same == 0 {
         link(errorStep: effect, to: watched, into: &program.code[position])
         program.code[position].reverts |= watched.entries(reversedBy: siblings)
+        program.code[position].exempts |= intents(settledBy: effect, among: watched)
         continue
       }
       if program.delivery.isSubject && !isErrorStep || !isAtomicity && program.delivery.isSubject {
@@ -92,6 +94,59 @@ extension ModelBuilder {
     }
     if isAtomicity, program.delivery.isSubject {
       linkSuperseded(watched, into: &program, role: role)
+    }
+  }
+
+  /// Whether an operation's effect can stand for the checked operation's. An event or a write of
+  /// another operation is other work, unless the spec links the two or they set the same state.
+  private func isSameWork(_ effect: Effect, by index: Int)
+    -> Bool
+  {
+    guard let own = group.roles[group.subject].operation, own != index else { return true }
+    let (subject, other) = (design.operations[own], design.operations[index])
+    if subject.repairers.contains(index) || other.repairers.contains(own) { return true }
+    let needsLink =
+      switch effect.identity.target {
+      case .event: group.property == .atomicity && !other.isPeriodic
+      case .cell: group.property == .oncePerEntity && subject.inferredEntity != nil
+      case .service: false
+      }
+    func changes(_ role: Plan) -> [[Int]] {
+      role.actions.flatMap(\.writes).filter {
+        $0.details.to != 0
+          || group.property == .oncePerEntity && $0.details.creates
+            && design.cells[$0.cell].item == subject.inferredEntity
+      }.map { [$0.cell, Int($0.details.to)] }
+    }
+    guard needsLink, let role = group.roles.firstIndex(where: { $0.operation == index }) else {
+      return true
+    }
+    return changes(plans[role]).contains(where: changes(plans[group.subject]).contains)
+  }
+
+  /// Whether the effect deletes the row for which the checked operation is inferred to act once. A
+  /// later run then acts on a new row.
+  private func endsEntity(_ effect: Effect, role: Int) -> Bool {
+    guard let entity = operation(group.subject)?.inferredEntity else { return false }
+    return plans[role].actions[effect.position].writes.contains {
+      $0.cell == design.items[entity].cell && $0.details.update == .delete
+    }
+  }
+
+  /// The inserts that only record the intent to call, if an error step records the call's outcome.
+  private func intents(settledBy failure: Effect, among watched: [Effect]) -> UInt64 {
+    guard let call = watched.first(where: \.isCall), failure.direction >= 0,
+      watched.contains(where: {
+        $0.position > call.position && $0.identity.target == failure.identity.target
+      })
+    else { return 0 }
+    return watched.mask { effect in
+      effect.position < call.position
+        && plans[group.subject].actions[effect.position].writes.allSatisfy { write in
+          let item = design.item(of: write.cell)
+          return write.details.from == .absent && item.states.isEmpty && item.type != .log
+            && !item.isBounded
+        }
     }
   }
 

@@ -56,6 +56,10 @@ extension ModelBuilder {
         program.code[position].opcode = .skip
       }
     }
+    if let claim = claim(of: operation, in: plan) {
+      program.code[claim].claimsAttempt = true
+      program.delivery.givesUpUnderClaim = true
+    }
     // For unfinished work, inject faults only into the checked operation. Every other operation has
     // its own check.
     program.delivery.hasFaults =
@@ -85,6 +89,16 @@ extension ModelBuilder {
         program.delivery.retriesErrors = false
       }
     }
+  }
+
+  /// The commit that claims a polled row, if the steps that give up have no condition of their own.
+  private func claim(of operation: AbstractDesign.Operation, in plan: Plan) -> Int? {
+    guard plan.delivery.exhaustion == .nextSelection, let cell = operation.selection?.cell,
+      !operation.steps.contains(where: { $0.condition == .exhausted && !$0.testedCells.isEmpty }),
+      let first = plan.actions.firstIndex(where: \.instruction.isEffect)
+    else { return nil }
+    return plan.actions[first].writes.contains { $0.cell == cell && $0.details.isExclusive }
+      ? first : nil
   }
 
   private func linkConcern(

@@ -128,6 +128,7 @@ struct Write: Sendable {
   /// Whether every run of the operation writes the same value.
   var isConstant = false
   var followsRead = false
+  var followsCall = false
   /// Whether the write consumes only an amount that was already reserved.
   var isReserved = false
   /// The states that the latest earlier read of the row accepts, if it tests the state.
@@ -171,8 +172,8 @@ struct Write: Sendable {
       return false
     }
     // If the write follows a read, `increment` in the spec can mean any atomic change, so do not
-    // assume that the value only grows.
-    return followsRead
+    // assume that the value only grows. After a call, such as a charge, it is a credit.
+    return followsRead && !(followsCall && details.update == .increment)
       || !(details.update == .increment && item.invariants == [.nonNegative]
         || details.update == .decrement && item.invariants == [.upperBound])
   }

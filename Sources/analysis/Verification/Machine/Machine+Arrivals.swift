@@ -153,9 +153,18 @@ extension Machine {
     close(after: context)
     begin(context, as: .arrived)
     if context.action.move == .overtake { note(.overtook, context) }
-    guard state[arrivals + job.pointee.program] & ArrivalFlag.isExhausted != 0 else { return }
+    if !job.pointee.delivery.givesUpUnderClaim { _ = givesUp(context) }
+  }
+
+  /// Jumps to the `exhausted` steps if the polled row has no attempts left. Returns whether it did.
+  func givesUp(_ context: Context) -> Bool {
+    let job = context.job
+    guard context.state[arrivals + job.pointee.program] & ArrivalFlag.isExhausted != 0 else {
+      return false
+    }
     context.run[RunField.outcome] = Outcome.exhausted.rawValue
     jump(to: job.pointee.rollback, context)
+    return true
   }
 
   func enable(_ context: Context) {

@@ -37,20 +37,17 @@ extension Machine {
 
     /// Whether the callee has stored a rejection under the instruction's idempotency key.
     var isRefused: Bool {
-      guard storesRefusal else { return false }
+      guard instruction.pointee.keyMemory == .outcome else { return false }
       return state[Global.refusedKeys] & instruction.pointee.sharedKey != 0
-        || byte(refusal).pointee & bit(refusal) != 0
+        || instruction.pointee.mayBeRefused && byte(refusal).pointee & bit(refusal) != 0
     }
 
     func storeRefusal() {
-      guard storesRefusal else { return }
+      guard instruction.pointee.keyMemory == .outcome else { return }
       state[Global.refusedKeys] |= instruction.pointee.sharedKey
-      byte(refusal).pointee |= bit(refusal)
+      if instruction.pointee.mayBeRefused { byte(refusal).pointee |= bit(refusal) }
     }
 
-    private var storesRefusal: Bool {
-      instruction.pointee.mayBeRefused && instruction.pointee.keyMemory == .outcome
-    }
     private var refusal: UInt8 { instruction.pointee.effect &+ 1 }
     private var effectBit: UInt8 { bit(instruction.pointee.effect) }
     private var effects: State { byte(instruction.pointee.effect) }

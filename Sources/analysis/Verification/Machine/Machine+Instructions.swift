@@ -108,6 +108,7 @@ extension Machine {
     var next = context.position &+ 1
     let cell = Int(instruction.pointee.cell)
     guard instruction.pointee.cell != Instruction.absent else {
+      showToken(context)
       note(.read, context, value: 0, current: 0)
       jump(to: next, context)
       return true
@@ -139,9 +140,7 @@ extension Machine {
       if isStale { context.run[RunField.changed] |= bit }
       if cell == 0, property == .noLostUpdate { context.run[RunField.hasMissed] = isStale ? 1 : 0 }
     }
-    if instruction.pointee.fencing == .token {
-      context.lock[2] = max(context.lock[2], context.run[RunField.epoch])
-    }
+    showToken(context)
     if instruction.pointee.expectsWrite, !History.contains(value, context.intent) {
       context.state[Global.isViolated] = 1
     }
@@ -150,6 +149,12 @@ extension Machine {
       value: value, current: current)
     if passesTests(context, stale: value) { jump(to: next, context) }
     return true
+  }
+
+  /// A store that sees a holder's token in a read rejects the writes of earlier holders.
+  private func showToken(_ context: Context) {
+    guard context.instruction.pointee.fencing == .token else { return }
+    context.lock[2] = max(context.lock[2], context.run[RunField.epoch])
   }
 
   func commit(_ context: Context) -> Bool {
@@ -177,6 +182,7 @@ extension Machine {
     if instruction.pointee.validated != 0 { context.run[RunField.isRestarting] = 0 }
     if instruction.pointee.releasesRows { releaseRows(context) }
     if instruction.pointee.releasesLock, context.lock[0] == context.id { context.lock[0] = 0 }
+    if instruction.pointee.claimsAttempt, givesUp(context) { return true }
     jump(to: context.position &+ 1, context)
     return true
   }

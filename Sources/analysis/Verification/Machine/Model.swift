@@ -150,6 +150,8 @@ struct Delivery: Equatable, Sendable {
   /// Whether a failed run records its failure, so that the work is not silently lost.
   var handlesErrors = false
   var exhaustion = Exhaustion.never
+  /// Whether a poll counts a row's attempts only after it has claimed the row.
+  var givesUpUnderClaim = false
   var unique: JobUniqueness?
   /// Whether a timer starts the program. Its runs all send the same messages, so one pending
   /// message represents them all.
@@ -295,6 +297,8 @@ struct Instruction: Equatable, Sendable {
   var target: UInt8 = 0
   /// Whether the atomicity check requires this effect.
   var isRequired = false
+  /// Whether the commit claims the polled row for one attempt.
+  var claimsAttempt = false
   var onRepeat = Repetition.harmless
   /// Whether the machine records that the effect was applied.
   var isRemembered = true

@@ -7,16 +7,23 @@ import TextFormatting
 /// The model checker's results, as conclusions.
 struct ModelChecks: Sendable {
   private let report: VerificationReport?
+  private let neverRun: Set<String>
   private let byID: [Check.ID: Check]
 
   init(_ report: VerificationReport?) {
     self.report = report
+    neverRun = Set(report?.neverRun ?? [])
     byID = Dictionary((report?.checks ?? []).map { ($0.id, $0) }) { first, _ in first }
   }
 
   /// The result of checking a property; `nil` if there is no such check, or if it passes vacuously.
   func conclusion(_ property: Property, of node: Node) -> Conclusion? {
     if let negative = negativeConclusion(for: property, of: node) { return negative }
+    if node is OperationNode, neverRun.contains(node.name),
+      byID[Check.ID(property: property, subject: node.name)] != nil
+    {
+      return .notShown("no search ran \(node.label) to its end", at: node)
+    }
     guard let check = byID[Check.ID(property: property, subject: node.name)],
       report?.operations(passing: check).isEmpty == false
     else { return nil }
