@@ -59,7 +59,10 @@ struct CheckedFixTests {
   @Test(
     arguments: [
       (".validated: true", nil), (".scope: region", .remains), (".validated: maybe", .notEditable),
-      (".validated: true; operations.view.reads_from: follower", .weakens("view")),
+      (
+        ".validated: true; operations.view.reads_from: follower",
+        .weakens("view", guarantee: "linearizable consistency")
+      ),
       (
         ".validated: true; operations.pay.guard: none",
         .adds(

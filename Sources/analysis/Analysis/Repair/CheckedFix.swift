@@ -8,8 +8,8 @@ package struct CheckedFix: Sendable {
     case notEditable
     case remains
     case adds(FindingLabel)
-    /// The fix would weaken a guarantee of the operation or store with this name.
-    case weakens(String)
+    /// The fix would weaken a guarantee, such as "durability", of the operation or store with this name.
+    case weakens(String, guarantee: String)
     /// The fix would do other harm, such as violating a requirement. The string describes the harm,
     /// with names in backticks.
     case harms(String)

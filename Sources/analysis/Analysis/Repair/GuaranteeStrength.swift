@@ -108,29 +108,39 @@ struct GuaranteeStrength {
 extension Analysis {
   /// The operations that have weaker consistency than in `original`, and the stores that keep their
   /// product but have weaker reads or durability.
-  package func weakened(since original: Analysis) -> [Subject] {
+  package func weakened(since original: Analysis) -> [(subject: Subject, guarantee: String)] {
     func models(_ ids: [String]?) -> ModelSet {
       ModelSet((ids ?? []).compactMap { ConsistencyModel($0) })
     }
-    let weaker = operations.filter { operation in
-      original.description.operations.position(of: operation.subject.name).map {
-        GuaranteeOrder(
-          from: models(original.operations[$0].provided), to: models(operation.provided))?
-          .losesSomething == true
-      } ?? false
+    // A store that had one copy of each item gave consistency only by having no replica.
+    let replicated = Set(
+      graph.stores.filter { store in
+        store.copies ?? 0 > 1 && store.nodes.nodes.count > 1
+          && original.graph.store(store.name).map { $0.copies == 1 && $0.nodes.nodes.count > 1 }
+            == true
+      }.map(\.name))
+    let weaker = zip(operations, graph.operations).compactMap {
+      operation, node -> (Subject, String)? in
+      guard let position = original.description.operations.position(of: operation.subject.name),
+        !node.stores.contains(where: { replicated.contains($0.name) })
+      else { return nil }
+      let (old, new) = (models(original.operations[position].provided), models(operation.provided))
+      guard GuaranteeOrder(from: old, to: new)?.losesSomething == true else { return nil }
+      let lost = old.models.first { !new.implies($0) }
+      return (operation.subject, lost.map { "\($0.id) consistency" } ?? "consistency")
     }
-    let stores = zip(facts.all(.store), graph.stores).filter { _, store in
-      guard let index = original.description.stores.position(of: store.name),
-        original.graph.stores[index].product?.id == store.product?.id
-      else { return false }
-      let (old, new) = (GuaranteeStrength(original.graph.stores[index]), GuaranteeStrength(store))
-      // Adding a first standby never weakens durability, even if the standby lags.
-      if original.graph.stores[index].nodes.nodes.count == 1, store.nodes.nodes.count > 1 {
-        return false
-      }
-      return new.losesMore(than: old)
-        || GuaranteeOrder(from: old.regionReads, to: new.regionReads)?.losesSomething == true
+    let stores = zip(facts.all(.store), graph.stores).compactMap {
+      subject, store -> (Subject, String)? in
+      guard let before = original.graph.store(store.name), before.product?.id == store.product?.id,
+        // Adding a first replica never weakens durability, even if the replica lags.
+        before.nodes.nodes.count != 1 || store.nodes.nodes.count <= 1,
+        !replicated.contains(store.name)
+      else { return nil }
+      let (old, new) = (GuaranteeStrength(before), GuaranteeStrength(store))
+      if new.losesMore(than: old) { return (subject, "durability") }
+      return GuaranteeOrder(from: old.regionReads, to: new.regionReads)?.losesSomething == true
+        ? (subject, "read consistency") : nil
     }
-    return weaker.map(\.subject) + stores.map(\.0)
+    return weaker + stores
   }
 }

@@ -167,6 +167,7 @@ extension Candidates {
             design.edit(write, of: index, $0, to: .text($1))
           }))
     }
+
     var edits = [design.declaration(of: .entityKey(operation: index, step: step))]
     if operation.steps[step].isIdempotent == false {
       edits.append(design.edit(operation: index, step: step, "idempotent", to: nil))

@@ -19,6 +19,38 @@ extension Candidates {
     }
   }
 
+  /// What a conditional write needs if an earlier step has committed since the read. Returns `nil` if no
+  /// transaction can undo that step after a conflict.
+  private func transaction(before step: Int, of index: Int, writing cell: Int) -> (
+    summary: String, edits: [SpecEdit]
+  )? {
+    let committed = design.operations[index].amountsCommitted(before: step, sinceReading: cell)
+    guard let first = committed.first else {
+      return ("", [])
+    }
+    guard committed.allSatisfy({ design.cells[$0].store == design.cells[cell].store }),
+      design.store(of: cell).transactions != .unsupported
+    else { return nil }
+    return (
+      " Commit it in one transaction with the write to \(name(ofCell: first)), or a conflict leaves that write in effect and the retry repeats it.",
+      [design.edit(operation: index, "coordinated_by", to: "local-transaction")]
+    )
+  }
+
+  /// A version check misses the change of a writer that does not raise the version.
+  private func versionCaveat(_ write: Write, _ operation: Int) -> String {
+    let others = design.cells[write.cell].writers.filter { writer in
+      writer != operation
+        && design.operations[writer].steps.contains {
+          $0.writes.contains(write.cell) && $0.details(of: write.cell).update != .append
+        }
+    }
+    guard write.kind != .insert, let names = codes(others.map { design.operations[$0].name }) else {
+      return ""
+    }
+    return " If the condition is a version, \(names) must raise it too."
+  }
+
   func guards(for write: Write, of operation: Int, in action: PlannedAction) -> [Candidate] {
     let item = design.item(of: write.cell)
     let store = design.store(of: write.cell)
@@ -81,7 +113,12 @@ extension Candidates {
         write.kind == .insert && !store.isRelational
         ? "Use the unique value as the key of \(data), and have \(actor) create the item only if that key is absent."
         : "Make the write to \(data) in \(actor) conditional on the value that was read, and retry on conflict."
-      offer(.compareAndSet, summary + caveat)
+      if let transaction = transaction(before: step, of: operation, writing: write.cell) {
+        candidates.append(
+          Candidate(
+            summary: summary + transaction.summary + versionCaveat(write, operation) + caveat,
+            edits: [guardEdit(operation, action, .compareAndSet)] + transaction.edits))
+      }
     }
     if store.isRelational, !store.lacksRowLocks {
       // Try the row lock later if it could be held during an external call.

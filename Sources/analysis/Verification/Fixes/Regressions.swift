@@ -128,6 +128,19 @@ extension Planner {
         found.append(
           (index, "repeat a call of \(name) without an idempotency key after a write conflict"))
       }
+      if design.operations[index].repeatsCommitAfterConflict, !old.repeatsCommitAfterConflict {
+        found.append((index, "repeat an earlier commit of \(name) after a write conflict"))
+      }
+      if let item = original.recreatedEntity(of: before), design.items.indices.contains(item),
+        design.operations[index].steps.contains(where: { $0.keyEntity == item }),
+        !old.steps.contains(where: { $0.keyEntity == item })
+      {
+        found.append(
+          (
+            index,
+            "stop \(name) from creating a deleted row of \(code(design.items[item].name)) again"
+          ))
+      }
       if recomputesAfterCall(index), !original.recomputesAfterCall(before) {
         found.append(
           (
@@ -152,6 +165,16 @@ extension Planner {
       }
     }
     return found.map { Regression(path: "operations.\(design.operations[$0].name)", text: $1) }
+  }
+
+  /// The item whose row the operation creates if it is absent, and that some operation deletes.
+  private func recreatedEntity(of index: Int) -> Int? {
+    guard let item = design.operations[index].inferredEntity,
+      case let cell = design.items[item].cell,
+      design.operations[index].steps.contains(where: { $0.tests(of: cell).first?.states == .absent }
+      )
+    else { return nil }
+    return writers(of: cell) { $0.update == .delete }.isEmpty ? nil : item
   }
 
   /// Whether the restart after a write conflict repeats an external call that is not deduplicated.
@@ -226,6 +249,27 @@ extension Planner {
 }
 
 extension AbstractDesign.Operation {
+  /// The amounts that other transactions change between the read of a cell and a step. Nothing undoes
+  /// them if that step conflicts.
+  func amountsCommitted(before step: Int, sinceReading cell: Int) -> [Int] {
+    guard !isSaga, !handlesErrors else { return [] }
+    let own = steps[step]
+    return steps[..<step].drop { !$0.reads.contains(cell) }.filter {
+      !($0.isInTransaction && own.isInTransaction && $0.transaction == own.transaction)
+    }.flatMap { earlier in
+      earlier.writes.filter { [.increment, .decrement].contains(earlier.details(of: $0).update) }
+    }
+  }
+
+  fileprivate var repeatsCommitAfterConflict: Bool {
+    steps.indices.contains { step in
+      steps[step].writes.contains { cell in
+        steps[step].details(of: cell).guardKind == .compareAndSet
+          && !amountsCommitted(before: step, sinceReading: cell).isEmpty
+      }
+    }
+  }
+
   /// Whether a transaction stays open during a call. Within a step, the order is reads, calls,
   /// writes.
   fileprivate var callsInTransaction: Bool {

@@ -22,7 +22,8 @@ struct FixSideEffect {
       + overloadedStores(from: before.analysis, to: after.analysis)
       + starvedPools(from: before.analysis, to: after.analysis)
       + after.analysis.weakened(since: before.analysis).map {
-        FixSideEffect(path: $0.path, failure: .weakens($0.name))
+        FixSideEffect(
+          path: $0.subject.path, failure: .weakens($0.subject.name, guarantee: $0.guarantee))
       }
       + regressions.map { FixSideEffect(path: $0.path, failure: .harms($0.text)) }
   }

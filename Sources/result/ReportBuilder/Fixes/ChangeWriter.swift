@@ -76,6 +76,10 @@ struct ChangeWriter {
       if let others = codes(Array(stores.dropFirst(finding.advice.count))) {
         change.action.instruction += " Do the same for \(others)."
       }
+      // Other cautions ask for nodes that a layout already has.
+      if finding.rule.causes.contains("only-copy") {
+        change.action = cautioned(change.action, for: finding)
+      }
     case .product, .catalog, nil:
       // In brief output, omit the alternative fixes, but only if a checked patch shows that the
       // main fix works.
@@ -181,8 +185,8 @@ extension CheckedFix.Failure {
     case .remains: "The problem would still be reported after the edit."
     case .adds(let finding):
       "After the edit, dsdesign would report another finding: \(finding.phrase)."
-    case .weakens(let subject):
-      "The edit would weaken a guarantee of \(MarkdownText.code(subject))."
+    case .weakens(let subject, let guarantee):
+      "The edit would weaken the \(guarantee) of \(MarkdownText.code(subject))."
     case .harms(let phrase): "The edit would \(ViolationSections.markdown(phrase))."
     }
   }

@@ -75,27 +75,12 @@ extension ResultBuilder {
       }
     }
     let text = QuestionText(analysis, prose: prose)
-    let own = steps.flatMap(\.questions) + [unfinishedWork].compactMap(\.self)
+    let own = steps.flatMap(\.questions)
     guard !isFull else { return own + text.questionLines(ReportResult.rowLimit) }
     let key = analysis.questions.indices.filter {
       analysis.isKey(analysis.questions[$0]) && !isCovered(analysis.questions[$0])
     }
     return own + text.shortQuestionLines(key.prefix(ReportedFollowUp.questionLimit))
-  }
-
-  /// A question about operations that can crash between an external call and a write. This risk is
-  /// not reported as a finding if the spec has serious problems.
-  private var unfinishedWork: String? {
-    let covered = Set(report.plan().steps.flatMap(\.findings).map(\.subject.name))
-    let operations = analysis.verification.unlikelyViolations.filter {
-      $0.check.property == .atomicity
-    }
-    .map(\.check.subject).filter { name in
-      !covered.contains(name) && analysis.facts.graph.operation(name)?.effects.isEmpty == false
-    }
-    return operations.isEmpty
-      ? nil
-      : "What finishes or undoes the work of \(names(unique(operations))) after a crash between a call and a write? (`progress`)"
   }
 
   // MARK: Drill
