@@ -74,7 +74,7 @@ extension Worksheet {
     }
     // Skip a consumer of several events, because the rate of each event is unknown.
     if operation.consumes.count == 1, let broker = operation.consumes[0].store,
-      broker.role == .broker,
+      broker.role == .broker || [.log, .queue].contains(broker.family),
       let publisher = model.publishers[operation.consumes[0].event]?.first
     {
       add(

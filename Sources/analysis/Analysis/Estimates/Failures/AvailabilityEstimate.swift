@@ -52,6 +52,8 @@ struct AvailabilityModel {
   let distances: Distances
   /// The longest specified network partition between two regions, in seconds.
   let outages: (String, String) -> Double?
+  /// The regions of users' own devices, whose outages are no outages of the system.
+  let devices: Set<String>
   /// The client region being estimated if each region has its own data items, or `nil` if all
   /// regions share the same items.
   private var client: String?
@@ -60,8 +62,9 @@ struct AvailabilityModel {
     route: Route, shapes: [ComponentShape], names: [String],
     sharedFate: [(of: String, places: [Place])], assumed: AssumedValues,
     regions: [String: Double], distances: Distances,
-    outages: @escaping (String, String) -> Double?
+    outages: @escaping (String, String) -> Double?, devices: Set<String>
   ) {
+    self.devices = devices
     self.route = route
     self.shapes = shapes
     self.names = names
@@ -223,6 +226,7 @@ struct AvailabilityModel {
     -> AvailabilityStructure
   {
     var parts: [AvailabilityStructure] = []
+    guard !devices.contains(place.region) else { return .all(parts) }
     if let stated = regions[place.region] {
       parts.append(
         element("region \(place.region)", &elements) {
@@ -498,6 +502,7 @@ struct AvailabilityModel {
   private func link(
     _ name: String, _ origins: [String], _ ends: [String], _ elements: inout Elements
   ) -> AvailabilityStructure {
+    guard !origins.allSatisfy(devices.contains) else { return .all([]) }
     let cuts = origins.flatMap { origin in ends.map { outages(origin, $0) ?? 0 } }
     let share = (cuts.min() ?? 0) / max(1, assumed[.linkCuts])
     guard share > 1 - assumed[.linkAvailability] else {

@@ -111,12 +111,19 @@ struct NumbersBuilder {
         try AvailabilityModel(
           route: route, shapes: latency.shapes, names: names, sharedFate: sharedFate,
           assumed: assumed, regions: regionAvailabilities, distances: graph.distances,
-          outages: outage
+          outages: outage, devices: userDevices
         ).estimate()
       },
       staleness: StalenessModelBuilder(
         route: route, shapes: latency.shapes, latency: latency.parts, simulations: simulations
       ).estimate())
+  }
+
+  private var userDevices: Set<String> {
+    Set(
+      (graph.description.topology?.value.regions.entries ?? []).filter {
+        $0.value.kind?.value == .device
+      }.map(\.name))
   }
 
   func survival(of route: Route, _ shapes: [ComponentShape], names: [String]) -> SurvivalModel {

@@ -10,6 +10,8 @@ struct Commits {
   /// The reasons why there may be more commits than `parts` lists.
   private(set) var caveats: [Conclusion] = []
   private(set) var causes: [String] = []
+  /// The store whose shards commit one transaction separately, if any.
+  private(set) var shardedStore: StoreNode?
   private let isOutboxUsual: Bool
   private var visited: [OperationNode] = []
   /// The most callees that are followed, which bounds the recursion.
@@ -100,6 +102,7 @@ struct Commits {
         if node.commitsPerShard(in: store) {
           let shards = items.filter { $0.value.key != nil }.groups(by: \.value.key?.value)
           if shards.count > 1 {
+            shardedStore = store
             return shards.map { "the shard of \($0.labels) in \(store.label)" }
           }
           if let item = items.first(where: { $0.value.key == nil }) {

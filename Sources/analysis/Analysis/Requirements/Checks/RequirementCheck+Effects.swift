@@ -83,6 +83,13 @@ extension RequirementCheck {
         "the compensation of \(code(step.name.value)) can fail", at: node,
         fix: "Retry the compensation until it succeeds, or add a job that `repairs` \(node.label).")
     }
+    // The model checker takes a transaction for one commit.
+    if let store = commits.shardedStore, commits.parts.count > 1, !node.isResumed {
+      return .notMet(
+        "one shard of \(store.label) can commit \(node.label) while another fails", at: node, store,
+        fix:
+          "Give its items the same shard `key`, or commit across the shards with two-phase commit.")
+    }
     // Atomicity is unproven for a periodic job that increments or decrements values. After a crash,
     // the next run rewrites absolute values, but does not apply the missed increments.
     if commits.parts.count > 1, node.value.every != nil, !node.isResumed,

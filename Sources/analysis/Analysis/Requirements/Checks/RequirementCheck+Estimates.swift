@@ -391,6 +391,16 @@ extension RequirementCheck {
     let over = own.filter { $0.status == .over && $0.demand.low > limit }.map(
       Conclusion.init(exceeding:))
     if let late = worst(over) { return late }
+    if let link = budgets(of: node).first(where: { $0.kind == .bandwidth && $0.status == .over }) {
+      return Conclusion(exceeding: link).with(caveat: .overloaded)
+    }
+    if let callee = node.awaitedOperations.first(where: {
+      $0 !== node && $0.value.batch?.value.wait?.value.inSeconds ?? 0 > limit
+    }) {
+      return .notMet(
+        "\(callee.label) can wait longer than the deadline for its batch to fill", at: callee,
+        fix: "Set the `batch.wait` of \(callee.label) well below \(durationText(limit)).")
+    }
     let budget = own.first { $0.kind == .deadline && $0.scenario == .peak }
     let known = budget?.demand.low ?? 0
     if let row = node.writes.flatMap(budgets).first(where: {

@@ -93,7 +93,11 @@ extension StoreNode {
 
   /// `.notMet` if the old leader keeps working after an automatic failover, and otherwise `nil`.
   var unfencedFailover: Conclusion? {
-    guard value.failover?.value.fencing?.value == .unfenced, scheme.isAutomatic == true,
+    let isPromotedByDetector =
+      value.failover?.value.mode == nil
+      && watchedBy.contains { $0.value.onSuspect?.value == .failover }
+    guard value.failover?.value.fencing?.value == .unfenced,
+      scheme.isAutomatic == true || isPromotedByDetector,
       !scheme.isConsensus
     else { return nil }
     return deposedLeader.with(caveat: .unfenced)

@@ -12,7 +12,7 @@ extension RequirementCheck {
         orderUpstream(of: node, level),
         node.states(.ordering) ? orderDownstream(of: node, level) : nil,
       ],
-      node.awaitedOperations.map { $0.clockDisorder ?? $0.restoredOrder(level) },
+      node.awaitedOperations.map { clockOrder(of: $0, level) ?? $0.restoredOrder(level) },
       path(of: node).map { orderOfWrites(by: $0, level) },
       path(of: node).flatMap { flow.edges(outOf: .operation($0)) }.filter { edge in
         edge.to.operation.map { !$0.writes.isEmpty && $0.restoredOrder(level) == nil } == true
@@ -37,9 +37,7 @@ extension RequirementCheck {
   private func orderOfReads(by node: OperationNode, _ level: RequiredOrdering) -> Conclusion? {
     guard !node.reads.isEmpty, let source = node.value.orderingBy?.value else { return nil }
     let key = code("ordering_by: \(source.rawValue)")
-    return level == .total && source == .vector
-      ? .notShown("\(key) leaves concurrent writes unordered", at: node)
-      : .met("\(key) orders what \(node.label) reads")
+    return clockOrder(of: node, level) ?? .met("\(key) orders what \(node.label) reads")
   }
 
   /// Whether the events of an operation reach their consumers in order.
@@ -70,11 +68,14 @@ extension RequirementCheck {
   }
 
   func orderUpstream(of node: OperationNode, _ level: RequiredOrdering) -> Conclusion? {
-    if let disorder = node.clockDisorder { return disorder }
+    if let stamped = clockOrder(of: node, level) { return stamped }
     if let own = node.restoredOrder(level) { return own }
     if case .webhook(let sender) = node.plan.trigger {
-      return .notShown(
-        "\(sender.label) can send its calls in any order; declare `guard: version`", at: node)
+      let reason = "\(sender.label) can send its calls in any order"
+      return node.plan.guardKind.value == .unguarded
+        ? .notMet(
+          reason, at: node, fix: "Reject older versions in \(node.label) (`guard: version`).")
+        : .notShown("\(reason); declare `guard: version`", at: node)
     }
     let routes = flow.routes(to: node) { edge in
       // Stop at an operation that writes non-derived data, because it establishes a new order.
@@ -107,6 +108,14 @@ extension RequirementCheck {
       all.append(
         .notMet(
           "the events of \(sender) reach \(node.label) on routes that can overtake each other",
+          at: node, fix: fix))
+    }
+    for item in unique(sent.compactMap { $0.last?.from.operation }.flatMap(\.writes)) {
+      let own = sent.filter { $0.last?.from.operation?.writes.contains(identical: item) == true }
+      guard Set(own.map(\.count)).count > 1 else { continue }
+      all.append(
+        .notMet(
+          "some changes to \(item.label) take a longer route to \(node.label), so a later one can overtake them",
           at: node, fix: fix))
     }
     let lanes = Set(sent.filter { $0.count == 2 }.map(lane))
@@ -275,17 +284,39 @@ extension RequirementCheck {
         }
         return worst([
           .met("\(store.label) orders the writes to each item"), divergence(of: write, by: node),
+          sortByClocks(of: write.item, writtenBy: node),
         ])
       })
   }
-}
 
-extension OperationNode {
-  /// `.notMet` if the operation orders by clocks that can disagree, and otherwise `nil`.
-  fileprivate var clockDisorder: Conclusion? {
-    guard [.wallClock, .timeOrderedID].contains(value.orderingBy?.value) else { return nil }
-    return .notMet(
-      "\(label) orders by clocks that can disagree", at: self,
-      fix: "Order by a sequence number or a logical clock (`ordering_by`).")
+  /// A store's order of writes does not help a reader that sorts the rows by their timestamps.
+  private func sortByClocks(of item: DataNode, writtenBy node: OperationNode) -> Conclusion? {
+    guard item.value.timestamps?.value == .wallClock, !node.hasOneClock,
+      let reader = item.readers.first(where: { reader in
+        reader.value.orderingBy == nil
+          && reader.plan.reads.contains { $0.item === item && $0.queryFields.count > 1 }
+      })
+    else { return nil }
+    return .notShown(
+      "\(reader.label) may sort \(item.label) by wall clocks that can disagree; sort by a sequence number (`ordering_by`)",
+      at: item, reader)
+  }
+
+  /// What an order by wall clocks or vector clocks gives; `nil` for any other order.
+  private func clockOrder(of node: OperationNode, _ level: RequiredOrdering) -> Conclusion? {
+    let source = node.value.orderingBy?.value
+    if source == .vector, level == .total {
+      return .notShown("`ordering_by: vector` leaves concurrent writes unordered", at: node)
+    }
+    guard [.wallClock, .timeOrderedID].contains(source) else { return nil }
+    let steps = graph.description.topology?.value.clocks?.value.steps?.value
+    guard node.hasOneClock, steps != true else {
+      return .notMet(
+        "\(node.label) orders by clocks that can disagree", at: node,
+        fix: "Order by a sequence number or a logical clock (`ordering_by`).")
+    }
+    return steps == false
+      ? .met("one clock stamps every write of \(node.label), and it never steps back")
+      : .metIf("the one clock that stamps the writes of \(node.label) never steps back")
   }
 }

@@ -152,7 +152,7 @@ extension RequirementCheck {
     let isSharded =
       keys.count > 1
       && stores.contains { $0.value.shards?.value ?? 1 > 1 && !$0.provided.has(.splitsItself) }
-    guard [.causal, .sequential].contains(model), stores.count > 1 || isSharded,
+    guard [.causal, .sequential, .consistentPrefix].contains(model), stores.count > 1 || isSharded,
       !provided.implies(.linearizable),
       model == .sequential || user.value.orderingBy == nil
     else { return nil }
@@ -178,6 +178,7 @@ extension RequirementCheck {
         $0.status == .notMet || $0.unexamined == .searchLimit ? $0 : nil
       }
     }
+    if model == .monotonicReads { return staleFill(by: read, of: user) }
     guard model.implies(.readYourWrites) || model.implies(.regular), !user.replays(item),
       user.isRequest || !user.writes.contains(identical: item)
     else { return nil }
@@ -194,6 +195,8 @@ extension RequirementCheck {
     {
       return nil
     }
+    if let skew = lossToOlderWrite(of: item) { return skew }
+    if session != .position, let race = staleFill(by: read, of: user) { return race }
     if model.family == .session, isWrittenDirectly(item, by: earlier, for: entry) { return nil }
     if model.family == .session, session == .position {
       return position(in: read, of: user, after: entry)
@@ -275,6 +278,34 @@ extension RequirementCheck {
       }
     }
     return isFromLog && orderUpstream(of: writer, .perKey)?.holds == true
+  }
+
+  /// Checks the cache-aside race of a cache that writers invalidate before they respond.
+  private func staleFill(by read: OperationPlan.ItemAccess, of user: OperationNode) -> Conclusion? {
+    guard let cache = read.cache.value, cache.value.cache?.value.invalidation?.value == .beforeAck,
+      !read.item.writers.isEmpty, read.item.value.type?.value != .log,
+      !([user] + read.item.writers).contains(where: { $0.plan.guardKind.value == .version })
+    else { return nil }
+    return .notMet(
+      "a slow reader can put an old value of \(read.item.label) back into \(cache.label) after its invalidation",
+      at: user, cache,
+      fix:
+        "Fill \(cache.label) only with a lease or a version check (`guard: version` on \(user.label)), or read the source (`reads_from: leader`)."
+    ).with(attained: "eventual")
+  }
+
+  /// Checks that a later write cannot lose to an earlier one whose wall clock is ahead.
+  private func lossToOlderWrite(of item: DataNode) -> Conclusion? {
+    guard item.value.conflict?.value == .lastWriterWins, item.value.timestamps?.value == .wallClock,
+      item.value.type?.value != .log, item.home?.provided.has(.writerStamps) == true,
+      item.writers.contains(where: { !$0.hasOneClock && $0.plan.writeGuard != .compareAndSet })
+    else { return nil }
+    return .notMet(
+      "a later write to \(item.label) loses to an earlier one if the wall clock of its writer is behind",
+      at: item,
+      fix:
+        "Give each write to \(item.label) a higher timestamp than the client's last one (`timestamps: hybrid`)."
+    ).with(attained: "eventual")
   }
 
   /// Checks for a stale cache fill: a reader caches an old value after the writer has evicted it.

@@ -107,6 +107,16 @@ extension RequirementCheck {
   private func manualFailover(of node: OperationNode, from loss: FailureCase) -> Conclusion? {
     guard let moved = failures.movedByOperator(for: node, from: loss) else { return nil }
     if loss.kind == .region {
+      if let store = moved.lazy.compactMap({ $0 as? StoreNode }).first(where: { store in
+        let failover = store.value.failover?.value
+        return failover?.mode?.value == .automatic && failover?.crossesRegions == true
+          && failover?.regionMode?.value != .manual
+          && !StoreShape(store).hasDetectors(without: [Place(loss.name)])
+      }) {
+        return .notMet(
+          "the observers that decide a failover of \(store.label) are lost with region \(code(loss.name))",
+          at: store, fix: "Run the observers of \(store.label) in three regions.")
+      }
       return .met("after the loss of a region, an operator moves \(moved.labels)").with(
         ratio: 1, caveat: .needsOperator)
     }
