@@ -775,12 +775,19 @@ data:
         - >-
           !known(data.conflict) &&
           data.stores.exists(s, s.conflicts == 'last-writer-wins' && !(known(s.keeps_fields) && s.keeps_fields))
+  is_claimed_apart:
+    means: A write tests its state so that only one request succeeds, but each replica tests that alone.
+    is:
+      - data.changes_apart && data.last_writer_wins && !data.is_written_offline
+      - data.writers.exists(o, o.claims.exists(d, d.name == data.name))
+      - data.stores.exists(s, s.compares_apart)
   every_change_counts:
     means: If two changes are concurrent, both must be kept.
     is:
       any:
         - data.type in ['set', 'counter', 'sequence', 'graph']
         - data.needs.convergence
+        - data.is_written_offline && data.writers.exists(o, known(o.may_lose_nothing) && o.may_lose_nothing)
         - data.class in ['money', 'inventory', 'booking', 'order', 'cart', 'audit-log']
 
 store:

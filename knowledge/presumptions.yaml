@@ -108,3 +108,17 @@ retry_deadlines:
     operation.retries.max_elapsed: 876000h
   settled_by: "retries: {max_elapsed: 12h}"
   missing: often
+
+tombstones:
+  does: remembers each delete
+  without: {data.tombstones: 0s}
+  settled_by: "tombstones: forever"
+  ask: Does the merge remember deletes, as an observed-remove set does?
+  missing: often
+
+committed_reads:
+  does: hides aborted records
+  without: {store.client_hides_aborted: false}
+  settled_by: "settings: {isolation.level: read_committed}"
+  ask: Does the client library default to `read_committed`, as librdkafka does?
+  missing: often

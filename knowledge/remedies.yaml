@@ -358,8 +358,17 @@ causes:
       free_zones: >-
         topology.regions.filter(r, r.name in store.regions)[0].zones.map(z, store.regions[0] + '/' + z) .filter(z, !(z in
         store.zones))
+      holds_lock: >-
+        store.role == 'cache' && known(operation.holds) && system.coordination.exists(c, c.name == operation.holds &&
+        known(c.store) && c.store.name == store.name && !(known(c.purpose) && c.purpose == 'efficiency'))
     options:
-      - if: store.role == 'cache'
+      - if: holds_lock
+        do: >-
+          {store.name} holds the lock {operation.holds}, so {operation.name} must not run without it. Move the lock to a
+          replicated store that keeps its grants in a failover.
+        decision: which store holds {operation.holds}
+        record: coordination.{operation.holds}.store
+      - if: store.role == 'cache' && !holds_lock
         do: While {store.name} is down, read from its source, and declare the cache `optional`.
         cost: The source must carry those reads.
         edit:

@@ -5,7 +5,7 @@
   data: {entry: {store: db}}
   operations: {save: {writes: [entry], requirements: {data_loss: none}}}
 
-- stores: {db: {product: sql}}
+- stores: {db: {product: postgresql}}
   data: {entry: {store: db}}
   operations: {save: {writes: [entry], requirements: {consistency: eventual}}}
   left_out: ["nodes: 5"]
@@ -471,3 +471,20 @@
   stores: {cache: {product: redis, role: cache, cache: {hit_ratio: 99%}}}
   data: {routes: {store: cache, derived_from: maps}}
   operations: {route: {rate: 500/s, reads: [routes]}}
+
+- practices: {tombstones: true}
+  topology: {regions: {eu: {zones: [a]}, us: {zones: [a]}}}
+  stores:
+    lists:
+      product: custom
+      replicas: [{place: eu, role: leader}, {place: us, role: leader}]
+      guarantees: {reads: eventual, writes: eventual, replication: async, local_reads: true}
+  data: {items: {store: lists, class: preferences, type: set, conflict: merge, written_in: [eu, us]}}
+  operations: {remove: {from: [eu, us], writes: {items: {update: delete}}}}
+
+- practices: {committed_reads: true}
+  topology: *one-region
+  stores: {bus: {product: "kafka:4.1", replicas: *zones, settings: {replication.factor: 3, transactional.id: t}}}
+  operations:
+    buy: {publishes: {Bought: {to: bus}}}
+    ship: {consumes: {Bought: {from: bus}}, idempotent: true}

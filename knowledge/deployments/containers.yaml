@@ -227,7 +227,7 @@ mappings:
             apiVersion: policy/v1
             kind: PodDisruptionBudget
             metadata: {name: worker}
-            spec: {minAvailable: 75%, selector: {matchLabels: {app: worker}}}
+            spec: {minAvailable: 75%, selector: {matchExpressions: [{key: app, operator: In, values: [worker, beat]}]}}
         finds: [replicated-scheduler, service-blocks-drains]
       - files:
           compose.yaml: |

@@ -380,6 +380,8 @@ mappings:
       server: "'mongod|cassandra|minio|server|clickhouse-server|docker-entrypoint.sh'"
       product: known_images[image_name][0]
       data_paths: "[known_images[image_name][1], '/bitnami/' + product]"
+      declared_volume: "image_name == 'mongo' ? '/data/db' : null"
+      data_directory: "self.options.dbpath.or(self.options.config).or(self.options.f) == null ? declared_volume : null"
     store:
       product: = at(product, self.image)
       role: "= product == 'minio' ? 'blob' : null"
@@ -399,3 +401,7 @@ mappings:
             metadata: {name: db}
             spec: {template: {metadata: {labels: {app: db}}, spec: {containers: [{name: db, image: "mongo:7"}]}}}
         finds: [ephemeral-storage, single-instance-store]
+      - files: {compose.yaml: "services: {db: {image: 'mongo:8', volumes: ['files:/data']}}"}
+        finds: [anonymous-volume]
+      - files: {compose.yaml: "services: {db: {image: 'mongo:8', volumes: ['files:/data/db']}}"}
+        not: [anonymous-volume]

@@ -10,6 +10,7 @@
     - operation.needs.ordering != 'none'
     - known(operation.requirements.ordering) && operation.requirements.ordering != 'none'
     - operation.ordering_by == 'wall-clock'
+    - "!operation.has_one_clock || known(topology.clocks.steps) && topology.clocks.steps"
   message: "{operation.name} requires {operation.requirements.ordering} order, but it orders events by wall-clock time."
   why: >-
     Clocks on different machines disagree, and a clock can be set back. Two events that are closer together than the

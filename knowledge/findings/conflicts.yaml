@@ -17,8 +17,9 @@
     - data.last_writer_wins
     - data.every_change_counts
     - data.is_original
-    # Covered by bound-does-not-merge or plain-count-drifts.
+    # Covered by state-tested-on-one-replica, bound-does-not-merge or plain-count-drifts.
     - none:
+        - data.is_claimed_apart
         - data.can_cross_bound
         - >-
           known(data.class) && data.class == 'counter' && size(data.invariants) == 0 &&
@@ -1182,3 +1183,190 @@
         operations:
           push: {every: 5m, reads: [rooms], writes: {copy: {update: overwrite}}}
           book: {writes: {rooms: {update: decrement}}}
+
+- id: state-tested-on-one-replica
+  title: "Multi-leader write conflict: a state test is only local"
+  category: check-then-act-race
+  cause: decided-in-several-places
+  threatens: [on_partition, consistency, exactly_once]
+  severity: high
+  for: operation
+  let: {claimed: "operation.claims.filter(d, d.is_claimed_apart)"}
+  when: size(claimed) > 0
+  harm: One row of {names(claimed)} can be used twice.
+  message:
+    - say: >-
+        {operation.name} tests the state of {names(claimed)} only on the replica that receives the write, so two replicas
+        can each accept it for the same row.
+    - if: known(operation.must_go_on) && operation.must_go_on
+      also: Single use conflicts with continuing on both sides of a network partition.
+  why: Replication later keeps one of the two writes, but both requests have already succeeded.
+  instead: >-
+    Give each row of {names(claimed)} a home region, and make its conditional writes only there. Alternatively, use a
+    strongly consistent store. Either way, a client that cannot reach that region or a majority is rejected.
+  decision: whether a write may fail while the home of its row is unreachable
+  record: "data.{claimed}.home: per-item"
+  points: [operation.writes]
+  sources: [{cite: bailis15}]
+  milestone: consistency
+  examples:
+    caught:
+      - topology: &two-regions {regions: {east: {}, west: {}}}
+        stores: &global-table {db: {product: dynamodb, replicas: [east, west]}}
+        data: {coupon: {store: db, class: money, states: [unused, used]}}
+        operations: &use {use: {from: [east, west], writes: {coupon: {from: unused, to: used}}}}
+      - topology: *two-regions
+        stores: *global-table
+        data: {coupon: {store: db, states: [unused, used]}}
+        operations: {use: {writes: {coupon: {from: unused, to: used}}, requirements: {on_partition: continue}}}
+    allowed:
+      - topology: *two-regions
+        stores: *global-table
+        data: {coupon: {store: db, class: money, states: [unused, used], home: per-item}}
+        operations: *use
+      - topology: *two-regions
+        stores: {db: {product: postgresql, replicas: [east, west]}}
+        data: {coupon: {store: db, class: money, states: [unused, used]}}
+        operations: *use
+
+- id: last-writer-replaces-other-fields
+  title: "Lost update: last write wins replaces the whole row"
+  category: lww-lost-update
+  threatens: [consistency, data_loss]
+  severity: high
+  for: data
+  when:
+    - data.has_field_writers && data.changes_apart && data.is_original && data.last_writer_wins
+    - size(data.writing_regions) > 1
+    - data.stores.exists(s, s.multi_writer && !(known(s.keeps_fields) && s.keeps_fields))
+    # Covered by last-writer-drops-members.
+    - none: known(data.every_change_counts) && data.every_change_counts
+  harm: A change to {data.name} can silently revert a concurrent change to its other fields.
+  message: >-
+    {names(data.writers)} write different fields of {data.name}, but {names(data.stores)} replicates whole rows, and keeps
+    only the later of two concurrent ones.
+  why: The later row still has the old value of each field that its own operation did not set.
+  instead: Split {data.name} into one item for each group of fields, or give each row a home region that takes all its writes.
+  decision: whether a write may fail while the home of its row is unreachable
+  record: ".home: per-item"
+  points: [data.conflict, data.written_in]
+  sources: [{cite: klep17}]
+  milestone: consistency
+  examples:
+    caught:
+      - topology: *two-regions
+        stores: *global-table
+        data: {person: {store: db, written_in: [east, west], conflict: last-writer-wins}}
+        operations: &two-fields
+          move: {writes: {person: {update: overwrite, fields: [address]}}}
+          greet: {writes: {person: {update: overwrite, fields: [greeted]}}}
+      - topology: *two-regions
+        stores: *global-table
+        data: {person: {store: db, class: identity}}
+        operations: *two-fields
+    allowed:
+      - topology: *two-regions
+        stores: *global-table
+        data: {person: {store: db, written_in: [east, west], home: per-item}}
+        operations: *two-fields
+      - topology: *two-regions
+        stores: {db: {product: cassandra, replicas: [east, west]}}
+        data: {person: {store: db, written_in: [east, west], conflict: last-writer-wins}}
+        operations: *two-fields
+
+- id: merge-restores-deleted-elements
+  title: "Deleted data returns: the merge keeps no tombstones"
+  category: conflict-unresolved
+  threatens: [consistency]
+  severity: high
+  for: data
+  let: {deleters: "data.writers.filter(o, o.deleted.exists(d, d.name == data.name))"}
+  when:
+    - data.changes_apart && data.is_original && size(deleters) > 0
+    - known(data.conflict) && data.conflict == 'merge'
+    # Covered by reference-does-not-merge.
+    - "!('referential' in data.invariants)"
+  unless: data.tombstones > duration('0s')
+  harm: Deleted elements of {data.name} can reappear.
+  message: >-
+    Without a tombstone, a merge cannot tell an element that {names(deleters)} has deleted from one that it has not
+    received yet, and adds it again.
+  why: The union of two replicas has every element that either of them has.
+  instead: >-
+    Record each delete with the version that it removes, as an observed-remove set does, and keep that record for longer
+    than any replica stays disconnected.
+  edit: ".tombstones: forever"
+  points: [data.tombstones, data.conflict]
+  sources: [{cite: klep17}]
+  milestone: consistency
+  examples:
+    caught:
+      - topology: *two-regions
+        stores: &riak {db: {product: riak, replicas: [east, west]}}
+        data: {tags: {store: db, type: set, conflict: merge, written_in: [east, west], tombstones: none}}
+        operations: &untag {untag: {writes: {tags: {update: delete}}}}
+      - topology: *two-regions
+        stores: *riak
+        data: {tags: {store: db, type: map, conflict: merge, written_in: [east, west], tombstones: 0s}}
+        operations: *untag
+    presumed:
+      - topology: *two-regions
+        stores: *riak
+        data: {tags: {store: db, type: set, conflict: merge, written_in: [east, west]}}
+        operations: *untag
+    allowed:
+      - topology: *two-regions
+        stores: *riak
+        data: {tags: {store: db, type: set, conflict: merge, written_in: [east, west], tombstones: forever}}
+        operations: *untag
+      - topology: *two-regions
+        stores: *riak
+        data: {tags: {store: db, type: set, conflict: merge, written_in: [east, west]}}
+        operations: {tag: {writes: {tags: {update: upsert}}}}
+
+- id: tombstone-expires-before-repair
+  title: "Deleted data returns: tombstones can expire before a repair"
+  category: conflict-unresolved
+  severity: medium
+  for: data
+  let:
+    purging: >-
+      data.stores.filter(s, 'gc_grace_seconds' in s.settings && s.copies > 1 &&
+      !('tombstone_gc' in s.settings && s.settings['tombstone_gc'] in ['repair', 'disabled']))
+    lifetime: duration(purging[0].settings['gc_grace_seconds'] + 's')
+  when:
+    - size(purging) > 0 && data.writers.exists(o, o.deleted.exists(d, d.name == data.name))
+    - lifetime < duration('168h')
+  unless_found: [conflict-unresolved]
+  harm: Deleted rows of {data.name} can reappear.
+  message: >-
+    {purging[0].name} purges a tombstone after {lifetime}. If a replica misses a delete and is not repaired within that
+    time, it restores the row.
+  why: A replica that missed a delete still has the row. Once the tombstone is purged, that row looks like a new write.
+  instead: >-
+    Check that a full repair of {purging[0].name} completes more often than every {lifetime}. Otherwise, restore the
+    default `gc_grace_seconds` of ten days, and repair every week.
+  edit: "stores.{purging[0].name}.settings.gc_grace_seconds: 864000"
+  except: This is safe if repairs run that often, and a node that was down for longer is rebuilt.
+  points: [data.tombstones, data.store]
+  sources: [{cite: cass-dyn}]
+  milestone: consistency
+  examples:
+    caught:
+      - topology: &three-zones {regions: {east: {zones: [a, b, c]}}}
+        stores: {db: {product: cassandra, replicas: [east/a, east/b, east/c], settings: {gc_grace_seconds: 86400}}}
+        data: {grant: {store: db}}
+        operations: &revoke {revoke: {writes: {grant: {update: delete}}}}
+      - topology: *three-zones
+        stores: {db: {product: cassandra, replicas: [east/a, east/b, east/c], settings: {gc_grace_seconds: 0}}}
+        data: {grant: {store: db, class: identity}}
+        operations: *revoke
+    allowed:
+      - topology: *three-zones
+        stores: {db: {product: cassandra, replicas: [east/a, east/b, east/c]}}
+        data: {grant: {store: db}}
+        operations: *revoke
+      - topology: *three-zones
+        stores: {db: {product: cassandra, replicas: [east/a, east/b, east/c], settings: {gc_grace_seconds: 86400}}}
+        data: {grant: {store: db}}
+        operations: {allow: {writes: {grant: {update: insert}}}}

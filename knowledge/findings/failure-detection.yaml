@@ -808,3 +808,39 @@
     allowed:
       - {stores: {db: {product: postgresql}}, services: {shop: {instances: 4, depends_on: [db], health_check: {depth: deep, on_failure: remove}}}}
       - {stores: {db: {product: postgresql}}, services: {shop: {instances: 4, depends_on: [db], health_check: {depth: liveness, on_failure: restart}}}}
+
+- id: probe-restarts-a-slow-store
+  title: "Restart loop: the liveness check restarts a store that is only slow"
+  category: unsafe-automation
+  severity: high
+  for: store
+  let:
+    patience: times(store.health_check.interval, double(store.health_check.missed))
+    grace: "known(store.health_check.startup_grace) ? store.health_check.startup_grace : duration('0s')"
+    stalls: known(topology.pauses.max) && topology.pauses.max > patience
+    starts_slowly: known(store.capacity.cold_start) && seconds(store.capacity.cold_start) > seconds(grace) + seconds(patience)
+  when:
+    - known(store.health_check.on_failure) && store.health_check.on_failure == 'restart'
+    - known(patience) && (stalls || starts_slowly)
+  harm: A stall of {store.name} can become a much longer outage.
+  message:
+    - say: "{store.name} is restarted after {patience} without a successful check."
+    - if: stalls
+      also: A pause can last {topology.pauses.max}, so a node that is only stalled is restarted.
+    - if: starts_slowly
+      also: It takes {store.capacity.cold_start} to start, so it is restarted again before it is ready.
+  why: A restart does not end a stall. It discards the caches, and begins the same recovery again.
+  instead: Remove a node of {store.name} that fails its check from traffic, and do not restart it.
+  edit: ".health_check.on_failure: remove"
+  points: [store.health_check.on_failure]
+  sources: [{cite: awshealth}]
+  milestone: failure-detection
+  examples:
+    caught:
+      - topology: {regions: {east: {}}, pauses: {max: 60s}}
+        stores: {db: {product: postgresql, health_check: {interval: 10s, missed: 3, on_failure: restart}}}
+      - stores: {db: {product: mysql, capacity: {cold_start: 5m}, health_check: {interval: 10s, missed: 3, on_failure: restart}}}
+    allowed:
+      - topology: {regions: {east: {}}, pauses: {max: 60s}}
+        stores: {db: {product: postgresql, health_check: {interval: 10s, missed: 3, on_failure: remove}}}
+      - stores: {db: {product: mysql, capacity: {cold_start: 5m}, health_check: {interval: 10s, missed: 3, on_failure: restart, startup_grace: 10m}}}

@@ -777,7 +777,7 @@
     allowance: (1.0 - operation.requirements.availability) * 31557600.0
     links_to_deciders: >-
       topology.links.filter(l, l.regions.exists(d, d in operation.deciding_regions && l.regions.exists(r, r != d
-      && r in operation.asking_regions)))
+      && r in operation.asking_regions && !topology.regions.exists(x, x.name == r && known(x.kind) && x.kind == 'device'))))
   when:
     - operation.crosses_regions
     - operation.needs.partition == 'refuse'
@@ -968,7 +968,9 @@
   let:
     contested: >-
       operation.writes.filter(d, !(d.invariants == ['non-negative'] && d.name in operation.incremented) &&
-      !(d.invariants == ['upper-bound'] && d.name in operation.decremented))
+      !(d.invariants == ['upper-bound'] && d.name in operation.decremented) &&
+      !(size(d.written_in) == 1 && d.written_in == operation.client_regions &&
+      operation.writes.exists(x, size(x.written_in) > 1)))
     homed: operation.writes.filter(d, d.has_homes && intersects(d.invariants, ['unique', 'sequential-id']))
     at_risk: contested.filter(d, known(d.breaks_if_decided_apart) && d.breaks_if_decided_apart)
     apart: at_risk.filter(d, known(d.concurrent_writes) && d.concurrent_writes || d.stores.exists(s, known(s.per)))

@@ -318,6 +318,14 @@
         Alternatively, lock the row when you read it, or run {operation.name} at serializable isolation and retry.
     - if: only_conditional && changed.exists(d, d.type == 'counter')
       also: If the store's counter type does not support conditional updates, use a plain number.
+    - if:
+        - "!known(operation.coordinated_by) && !operation.steps.exists(s, known(s.transaction) && size(s.writes) > 0)"
+        - >-
+          operation.steps.exists(w, w.writes.exists(d, d.name in operation.incremented || d.name in operation.decremented) &&
+          operation.steps.exists(l, l.index > w.index && l.writes.exists(d, changed.exists(c, c.name == d.name))))
+      also: >-
+        Commit that write in one transaction with the earlier writes of {operation.name}. Otherwise a conflict leaves those
+        in effect, and the retry repeats them.
   edit:
     - if: takes_a_condition
       say: ".guard: compare-and-set"
@@ -927,7 +935,9 @@
       operation.read_then_write.exists(r, r.name == d.name))
   when:
     - guards_one_copy
-    - guarded.exists(d, d.is_written_at_many && !(operation.guard == 'unique-index' && d.rejects_conflicts))
+    - >-
+      guarded.exists(d, d.is_written_at_many && !(operation.guard == 'unique-index' && d.rejects_conflicts) &&
+      !(d.is_kept_by_shares && known(d.conflict) && d.conflict == 'merge'))
   message: >-
     The {operation.guard} in {operation.name} is checked only on the replica that receives the write, but
     {names(operation.written_stores)} {pick(operation.written_stores, 'accepts', 'accept')} writes to

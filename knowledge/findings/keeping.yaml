@@ -20,6 +20,9 @@
     and {names(concerned)} cannot tolerate that.
   why: Adding nodes spreads the load, but only replication protects against losing one.
   instead: Keep three replicas of each item in {store.name}, and require two of them to acknowledge each write.
+  caution:
+    - if: store.role != 'broker' && size(store.readers) > 0
+      also: A read of one replica can then be stale, so read from a quorum if a read must be current.
   edit:
     - if: "'replication.factor' in store.settings && 'min.insync.replicas' in store.settings && store.nodes > 2"
       say: ".settings.replication.factor: 3; .settings.min.insync.replicas: 2; .settings.acks: all"

@@ -180,7 +180,7 @@
     copiers: data.writers.filter(w, size(w.consumes) > 0)
     twins: >-
       system.data.filter(d, d.name > data.name && d.store != data.store && d.writers.exists(w, size(w.consumes) == 0 &&
-      w.publishes.exists(p, copiers.exists(c, p.event in c.messages))) && d.writers.exists(c, c.messages.exists(m,
+      !w.writes.exists(x, x.name == data.name) && w.publishes.exists(p, copiers.exists(c, p.event in c.messages))) && d.writers.exists(c, c.messages.exists(m,
       editors.exists(w, w.publishes.exists(p, p.event == m)))))
     settles: >-
       known(data.conflict) && data.conflict != 'last-writer-wins' || twins.exists(d, known(d.conflict) && d.conflict !=

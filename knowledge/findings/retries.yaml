@@ -23,11 +23,19 @@
         2^i)). Keep retries below 10% of requests. Open a circuit breaker while the dependency keeps failing, and have the
         dependency reject requests early.
       edit: ".retries.attempts: 3; .retries.backoff: exponential; .retries.jitter: true"
+    - if: known(operation.requirements.deadline)
+      say: >-
+        Use exponential backoff with full jitter (sleep a random time up to min(cap, base × 2^i)). Choose the cap so that
+        the attempts fit into the deadline of {operation.requirements.deadline}. Limit how many start concurrently.
+      edit: ".retries.backoff: exponential; .retries.jitter: true"
     - say: >-
         Use exponential backoff of up to several minutes with full jitter (sleep a random time up to min(cap, base ×
-        2^i)), and persist the backoff across restarts. No client is waiting, so attempts need only be spaced out, not
-        capped. Limit how many start concurrently.
+        2^i)), and persist the backoff across restarts. Limit how many start concurrently.
       edit: ".retries.backoff: exponential; .retries.jitter: true"
+    - if: "!operation.awaited && operation.has_effects && !operation.steps.exists(s, known(s.when) && s.when == 'exhausted')"
+      also: >-
+        After the last attempt, move the work to a final failed state or a dead-letter queue. Otherwise work that can never
+        succeed is retried forever.
     - if: [none: operation.awaited || operation.has_effects]
       also: Start from the last known good copy of {names(operation.reads)}, if there is one.
   points: [operation.retries]

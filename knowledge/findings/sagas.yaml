@@ -252,6 +252,8 @@
     - operation.needs.atomicity && !only_notes
     # The model checker judges error steps by their effect.
     - none: operation.has_error_steps || size(operation.repaired_by) > 0
+    # A repair job continues the work of another operation, whose own check reports a rejection.
+    - size(operation.repairs) == 0
     # If the handling of partial failure is not specified, effect-and-record-not-bound covers the call.
     - operation.must_happen_as_one || known(operation.progress) || known(operation.coordinated_by)
     - lasting_steps.exists(s, s.writes.exists(d, d.class in ['money', 'inventory', 'order', 'booking', 'counter']))

@@ -280,6 +280,7 @@
     any:
       - operation.consumes.exists(c, c.from.shows_aborted && !(c.from.name in streamed))
       - operation.read_stores.exists(s, s.shows_aborted && !(s.name in consumed))
+  unless: operation.consumes.exists(c, c.from.shows_aborted && c.from.client_hides_aborted)
   harm: "{operation.name} can act on records that were never committed."
   message:
     - if: operation.consumes.exists(c, c.from.shows_aborted && c.from.streams_exactly_once && !(c.from.name in streamed))
@@ -305,13 +306,16 @@
   sources: [{cite: kafka-cons}]
   milestone: consistency
   examples:
-    caught:
+    presumed:
       - stores: {log: {product: kafka, role: broker, settings: {transactional.id: orders}}}
+        operations: {bill: {consumes: {Placed: {from: log, delivery: at-least-once, dead_letter: true}}, idempotent: true}}
+    caught:
+      - stores: {log: {product: kafka, role: broker, settings: {transactional.id: orders, client: java}}}
         operations: {bill: {consumes: {Placed: {from: log, delivery: at-least-once, dead_letter: true}}, idempotent: true}}
       - stores: {log: {product: kafka, role: broker, settings: {transactional.id: orders}}}
         data: {line: {store: log, class: order, type: log}}
         operations: {audit: {reads: [line]}}
-      - stores: {log: {product: kafka, role: broker, settings: {processing.guarantee: exactly_once_v2, transaction.version: 2}}, db: {product: postgresql}}
+      - stores: {log: {product: kafka, role: broker, settings: {processing.guarantee: exactly_once_v2, transaction.version: 2, client: java}}, db: {product: postgresql}}
         data: {budget: {store: db, class: money}}
         operations: {charge: {consumes: {Sum: {from: log, delivery: at-least-once, dead_letter: true}}, writes: [budget], idempotent: true, publishes: {Spent: {to: log, via: outbox}}}}
     allowed:

@@ -798,16 +798,33 @@
   why: >-
     A key for each request or message does not cover a second request for the same entity, and a status check does not
     cover a run that is still in progress.
-  instead: Derive the idempotency key from the entity, or claim the entity with a conditional write before the effect.
-  decision: which entity the effect belongs to, and whether a key or a claim protects it
+  let:
+    # An idempotency key would outlast the row, and reject the request that adds it again.
+    adds_removable_row: >-
+      size(operation.calls) + size(operation.overwritten) + size(operation.deleted) == 0 && size(operation.writes) == 1 &&
+      size(operation.incremented) + size(operation.decremented) == 0 &&
+      operation.writes[0].writers.exists(o, o.deleted.exists(d, d.name == operation.writes[0].name))
+  instead:
+    - if: adds_removable_row
+      say: >-
+        Add a unique constraint on the entity's ID in {names(operation.writes)}, so that the second insert fails. A deleted
+        row can still be added again.
+    - say: Derive the idempotency key from the entity, or claim the entity with a conditional write before the effect.
+  decision:
+    - if: adds_removable_row
+      say: which fields identify the entity
+    - say: which entity the effect belongs to, and whether a key or a claim protects it
   record:
+    - if: adds_removable_row
+      say: ".guard: unique-index"
     - if: operation.is_short_form
       say: .idempotency_key.per
     - say: .steps
   pattern:
     - if: operation.calls_know_no_repeat
       say: at-most-once-send
-    - say: intent-then-call
+    - if: "!adds_removable_row"
+      say: intent-then-call
   sources: [{cite: helland07}]
   milestone: idempotency
   examples:

@@ -137,6 +137,10 @@ profiles:
     set: {reads: pram + writes-follow-reads + eventual}
     why: With its token, a session gets read-your-writes and monotonic reads.
     sources: [{cite: cosmos}, {cite: cosmos-sdk}]
+  - when: store.settings['consistency_level'] in ['Eventual', 'ConsistentPrefix']
+    set: {positions: "false"}
+    why: A read at a level below Session does not wait for a session token.
+    sources: [{cite: cosmos}]
   - when: store.settings['consistency_level'] == 'BoundedStaleness'
     set:
       reads: bounded-staleness

@@ -227,6 +227,10 @@ settings:
       Whether consumers see records from open and aborted transactions. An exactly-once Kafka Streams application
       always uses read_committed.
     default: read_uncommitted
+    assumed: >-
+      The client library is not specified, so the Java client's default is used. Clients built on librdkafka default to
+      read_committed
+    assumed_unless: client
     default_where: [{when: "store.settings['client'].matches('(?i)rdkafka|confluent')", value: read_committed}]
     values: [read_uncommitted, read_committed]
     cost: consumers see a record only after its transaction ends

@@ -534,7 +534,9 @@ profiles:
 hazards:
   - when:
       - store.settings['queue_type'] == 'classic' && store.settings['durable'] == 'false'
-      - store.has_lossless_consumer || store.writers.exists(o, o.may_lose_nothing)
+      - >-
+        store.settings['delivery_mode'] == 'persistent' || store.has_lossless_consumer ||
+        store.writers.exists(o, o.may_lose_nothing)
     what: the queue is not durable, so a restart deletes it, including its persistent messages
     instead: Declare the queues in {store.name} with `durable=true`.
     breaks: [data_loss]

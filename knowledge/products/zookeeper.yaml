@@ -100,6 +100,11 @@ settings:
     sources: [{cite: zk-admin}]
 tuning: [dataDir, dataLogDir, clientPort, snapCount, preAllocSize, autopurge.snapRetainCount, globalOutstandingLimit,
   jute.maxbuffer, 4lw.commands.whitelist]
+limits:
+  item_size:
+    - value: 1MiB
+      note: "`jute.maxbuffer`"
+      sources: [{cite: zk-admin}]
 profiles:
   - set:
       one_request_transactions: "true"

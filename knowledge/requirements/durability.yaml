@@ -128,6 +128,34 @@
       - data: {page: {class: content}}
         operations: {view: {reads: [page], idempotent: false, retries: {attempts: 3}}}
 
+- id: accepted-work-has-the-class-of-its-data
+  for: operation
+  when:
+    - operation.can_be_called && size(operation.writes) == 0 && !known(operation.requirements.data_loss)
+    - >-
+      operation.publishes.exists(p, known(p.to) && p.to.operations.exists(o, o.consumes.exists(c, c.event == p.event) &&
+      size(o.reads) == 0 && o.writes.exists(d, known(d.class) && d.class in ['money', 'order', 'booking'])))
+  requires: {durability: true}
+  why: >-
+    {operation.name} acknowledges a request once its event is published. Until a consumer has written it, that event is
+    the only record of the payment, order or booking.
+  sources: [{cite: klep17}]
+  examples:
+    caught:
+      - stores: {inbox: {product: kafka}}
+        data: {orders: {class: order}}
+        operations: {accept: {publishes: {Accepted: inbox}}, save: {consumes: {Accepted: inbox}, writes: [orders]}}
+      - stores: {inbox: {product: sqs}}
+        data: {payments: {class: money}}
+        operations: {accept: {publishes: {Paid: inbox}}, save: {consumes: {Paid: inbox}, writes: [payments]}}
+    allowed:
+      - stores: {inbox: {product: kafka}}
+        data: {views: {class: analytics}}
+        operations: {accept: {publishes: {Viewed: inbox}}, save: {consumes: {Viewed: inbox}, writes: [views]}}
+      - stores: {inbox: {product: kafka}}
+        data: {orders: {class: order}}
+        operations: {accept: {publishes: {Accepted: inbox}}, count: {consumes: {Accepted: inbox}, reads: [orders]}}
+
 - id: value-moves-whole-or-not-at-all
   for: operation
   when:

@@ -341,7 +341,7 @@ extension Pair {
     Pair(
       "minimum in-sync replicas", log,
       "min.insync.replicas: 2", "min.insync.replicas: 1",
-      "- half-done-operation-forgotten place", "+ in-sync-set-may-shrink-to-one log"),
+      "+ in-sync-set-may-shrink-to-one log"),
     Pair(
       "dead letters", events,
       "dead_letter: true", "dead_letter: false",

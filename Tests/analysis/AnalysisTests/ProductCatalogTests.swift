@@ -100,7 +100,7 @@ import Testing
   {
     let unknown = try Self.analysis("product: kafka")
     let java = try Self.analysis("product: kafka, settings: {client: java}")
-    #expect(Assumption.ofSettings(unknown.graph.stores[0]).count == 1)
+    #expect(Assumption.ofSettings(unknown.graph.stores[0]).count == 2)
     #expect(Assumption.ofSettings(java.graph.stores[0]).isEmpty)
   }
 

@@ -42,7 +42,8 @@ struct Workloads {
       let object = all[position].attributes
       let selectsAll =
         object["apiVersion"].text == "policy/v1" && object[path: "spec.selector"].entries != nil
-      guard let label = rarest ?? (selectsAll ? "" : nil) else { continue }
+      let hasExpressions = !object[path: "spec.selector.matchExpressions"].elements.isEmpty
+      guard let label = rarest ?? (selectsAll || hasExpressions ? "" : nil) else { continue }
       index["\(all[position].shortKind) selects \(label)", default: []].append(position)
     }
     for workload in resources where Self.controllers.contains(workload.shortKind) {
@@ -55,13 +56,17 @@ struct Workloads {
 
   private static func selector(of resource: Resource) -> Attribute {
     let selector = resource.attributes[path: "spec.selector"]
-    guard resource.shortKind != "Service" else { return selector }
-    // Treat an `In` expression with a single value as a label. Other expressions never match.
-    let expressions = selector["matchExpressions"].elements.map { item -> Attribute.Entry in
-      let isLabel = item["operator"].text == "In" && item["values"].elements.count == 1
-      return (item["key"].text ?? "", isLabel ? item["values"].elements[0] : .unknown)
+    return resource.shortKind == "Service" ? selector : selector["matchLabels"]
+  }
+
+  private static func matchesExpressions(of resource: Resource, _ labels: [String]) -> Bool {
+    resource.attributes[path: "spec.selector.matchExpressions"].elements.allSatisfy { item in
+      let key = "\(item["key"].text ?? "")="
+      let isListed = item["values"].elements.contains { labels.contains(key + ($0.text ?? "")) }
+      let exists = labels.contains { $0.hasPrefix(key) }
+      return ["In": isListed, "NotIn": !isListed, "Exists": exists, "DoesNotExist": !exists][
+        item["operator"].text ?? ""] ?? false
     }
-    return .merging((selector["matchLabels"].entries ?? []) + expressions)
   }
 
   private static func labels(_ map: Attribute) -> [String] {
@@ -75,6 +80,7 @@ struct Workloads {
   private func selecting(_ kind: String, _ labels: [String], _ workload: Resource) -> [Int] {
     (labels + [""]).flatMap { related("\(kind) selects \($0)", to: workload) }.filter {
       selectors[$0, default: []].allSatisfy(labels.contains)
+        && Self.matchesExpressions(of: all[$0], labels)
     }.sorted()
   }
 
