@@ -157,7 +157,13 @@
           say: An outage of $outage leaves a backlog of up to $backlog changes, which drain in $drain at $intake.
           detail: The receiver is out of date until then. Store the time of each change, so that readers can show its age.
         - {if: connected, say: "Clients in $connected use the server's copy directly, with the same merge rule and change log."}
-        - if: pulls
+        - if: [pulls, logs]
+          say: >-
+            The regions share no commit order, so one cursor would skip changes. Have each region number its own changes
+            in its commit order, download with a cursor for each region (a version vector), and do not overwrite unsent
+            local changes.
+          detail: Upload to any region, which records the sender's number with the change, so that no region applies it twice.
+        - if: [pulls, log]
           say: >-
             Download from a change log that the server numbers in commit order, and do not overwrite unsent local
             changes.

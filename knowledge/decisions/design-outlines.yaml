@@ -7,7 +7,12 @@
   let:
     keyed: >-
       operation.effect_calls.all(c, known(c.idempotency_keys) ? c.idempotency_keys : !(known(c.external) && c.external))
-    is_repeatable: keyed || 'duplicate' in operation.tolerates
+    is_repeatable: keyed || operation.may_repeat_calls
+    # Calls that only inform someone, after an event, have nothing to undo.
+    only_informs: >-
+      size(operation.consumes) > 0 && !known(operation.requirements.atomicity) &&
+      operation.effect_calls.all(c, known(c.external) && c.external && !known(c.reversible)) &&
+      (operation.reads + operation.writes).all(d, known(d.class) && d.class in ['audit-log', 'messages'])
     is_single: size(operation.effect_calls) == 1
     is_atomic: &is-atomic >-
       known(operation.requirements.atomicity) && operation.requirements.atomicity == 'all-or-nothing' &&
@@ -173,7 +178,9 @@
       test: [a crash or a rejection at any step ends with every step done or compensated]
       summary: The operation records its progress, calls each service in turn, and compensates after a rejection.
       parameters: &resumed ["Each call has an idempotency key, and a job resumes a saga that has not moved for $age."]
-      excluded: [{if: is_single, why: One call needs no coordination.}]
+      excluded:
+        - {if: is_single, why: One call needs no coordination.}
+        - {if: only_informs, why: The spec names nothing that a compensation could undo.}
       supported: [{if: "true", strength: moderate, why: No transaction spans several services.}]
       page: saga
       table: progress
@@ -278,7 +285,9 @@
           say: >-
             Call $callee outside any transaction, with a timeout of $timeout. The idempotency key is $prefix followed by the
             ID of the business object, such as an order. An event's own ID changes if the event is created again.
-        - {checklist: node-slow, if: repeats, say: "Call $callee outside any transaction, with a timeout of $timeout."}
+        - checklist: node-slow
+          if: repeats
+          say: Call $callee outside any transaction, with a timeout of $timeout. Send the event's ID, by which it can detect a repeat.
         - {if: writes, say: "Commit the other writes in the same way, and then acknowledge the event."}
         - {if: writeless, say: Acknowledge the event only after the call has succeeded or been definitely rejected.}
         - checklist: [message-lost, retry-storm, thundering-herd]

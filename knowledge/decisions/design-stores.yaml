@@ -252,6 +252,10 @@
         - if: quick
           say: >-
             Have $quick lock the oldest rows that no one else holds, and delete each in the transaction that handles it.
+        - if: ordered
+          say: >-
+            $ordered must take a row only if no earlier row with the same key is pending, so a failed event pauses its key.
+            Otherwise a second worker overtakes the first.
         - checklist: [clocks-drift, retry-storm]
           if: slow
           say: Have $slow claim a row with a lease of $lease, work outside any transaction, and then delete the row.

@@ -292,3 +292,30 @@ a ledger verifies what its submitter was told:
   uses: [shared-ledger@ledger]
   figures: {shared-ledger: [3 votes, "response of `rates`"]}
   findings: [one-party-settles-for-all] # Only the user knows whether the service signs.
+
+a call that is harmless to repeat is delivered at least once:
+  spec:
+    services: &keyless-feed {feed: {external: true, idempotency_keys: false}}
+    data: {prices: {}}
+    operations:
+      edit: {writes: [prices], publishes: [Edited]}
+      send: {consumes: [Edited], reads: [prices], calls: [feed], idempotent: true}
+  avoids: [at-most-once-send]
+
+stated retries of a consumer are kept:
+  spec:
+    services: *keyless-feed
+    data: {prices: {}}
+    operations:
+      edit: {writes: [prices], publishes: [Edited]}
+      send: {consumes: [Edited], calls: [feed], retries: 5}
+  avoids: [at-most-once-send]
+
+stated retries do not repeat a payment:
+  spec:
+    services: *keyless-feed
+    data: {dues: {class: money}}
+    operations:
+      edit: {writes: [dues], publishes: [Edited]}
+      send: {consumes: [Edited], reads: [dues], calls: [feed], retries: 5}
+  uses: [at-most-once-send@send]

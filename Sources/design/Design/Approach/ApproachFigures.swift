@@ -59,7 +59,12 @@ struct ApproachFigures {
   /// The figures for the warning that spending authorized by stale reads can exceed an escrow
   /// share, keyed by their `$name` in the text.
   private func overspend(of item: DataNode) -> Figures {
-    let readers = item.readers.filter { !$0.writes.contains(identical: item) }
+    // A read that only displays the amount, or that copies it, authorizes nothing.
+    let readers = item.readers.filter { reader in
+      !reader.writes.contains(identical: item)
+        && (!reader.effects.isEmpty || !reader.publishes.isEmpty
+          || reader.writes.contains { $0.value.derivedFrom.isEmpty })
+    }
     let rate = unique(item.writers).reduce(0) { $0 + analysis.budgets.rate(of: $1) }
     guard item.isEscrowed, rate > 0, let age = readers.compactMap(\.stalenessBound).max(),
       age < Duration.endless.inSeconds

@@ -166,6 +166,7 @@ struct Events {
       "visibility": long.map(lease).max().map(timeText),
       "quick": codes(polling.filter { !slow.contains(identical: $0) }.map(\.name)),
       "slow": codes(slow.map(\.name)),
+      "ordered": codes(polling.filter { workload.needs(of: $0).ordering != "none" }.map(\.name)),
       "lease": slow.map(lease).min().map(timeText),
       "tabled": codes(plain), "tables": codes(unique(plain.compactMap { routes[$0] })),
       "outside": codes(plain.filter { receivers[$0] == nil }),

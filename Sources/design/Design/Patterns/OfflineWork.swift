@@ -65,6 +65,9 @@ enum OfflineWork {
       "tombstones": timeText(Convergence.tombstoneLifetime(in: workload.graph)),
       "pulls": items.contains { sketch.operations.contains("pull-\($0.name)") } ? "" : nil,
       "outage": outage.map(timeText),
+      items.contains {
+        $0.value.home == nil && Set($0.writingRegions).subtracting(regions).count > 1
+      } ? "logs" : "log": "",
       "shares": codes(operation.writes.filter { $0.isEscrowed }.map(\.name)),
       "assumed": codes(regions.filter { input.topology.regions[$0]?.value.kind == nil }),
     ]

@@ -41,7 +41,7 @@ struct OutlineParameters {
   }
 
   var recovery: Outline.Recovery {
-    let isRepeatable = isKeyed || operation.tolerates(.duplicate)
+    let isRepeatable = isKeyed || operation.mayRepeatCalls
     let run = max(
       operation.callTimeout * Double(callees.count), operation.duration?.inSeconds ?? 0)
     var age = roundTime(2 * min(run, 86400) + max(facts.outage(of: [operation]), pause ?? 0))
@@ -122,7 +122,7 @@ struct OutlineParameters {
       "once": flag(!recovery.isRepeatable), "repeatable": flag(recovery.isRepeatable),
       "lookup": flag(canLookUp), "manual": flag(!canLookUp),
       "order": order, "unordered": flag(order == nil),
-      "keyless": operation.tolerates(.duplicate) ? nil : names(callees.filter { !$0.takesKeys }),
+      "keyless": operation.mayRepeatCalls ? nil : names(callees.filter { !$0.takesKeys }),
       "own": names(callees.filter { !$0.isExternal && $0.value.idempotencyKeys == nil }),
       "external": names(callees.filter(\.isExternal)),
       "reversible": names(callees.filter { $0.value.reversible?.value == true }),
