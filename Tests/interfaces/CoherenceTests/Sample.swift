@@ -6,6 +6,7 @@ import Parallel
 import ReportBuilder
 import TestScale
 import Testing
+import Verification
 import YAMLDocument
 
 /// A spec and its analysis.
@@ -95,6 +96,15 @@ struct Sample: Sendable {
           && (components(of: old.subject).contains(new.subject)
             || components(of: new.subject).contains(old.subject))
       }
+    }
+  }
+
+  /// The result of each model check, and whether a finding reports it.
+  var checks: [String: (result: Check.Result, isReported: Bool)] {
+    described.value.analysis.verification.checks.reduce(into: [:]) {
+      $0["\($1.property.rawValue) of \($1.subject)"] = (
+        $1.result, $1.violations.contains { $0.isReported || $0.matters }
+      )
     }
   }
 
