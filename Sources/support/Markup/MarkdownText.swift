@@ -71,14 +71,18 @@ package enum MarkdownText {
   /// Formats `fragment` as a sentence: adds a final period and capitalizes the first letter, unless
   /// the text starts with a code span.
   package static func sentence(_ markdown: String) -> String {
-    let text = fragment(markdown)
+    blockSafe(closed(fragment(markdown)))
+  }
+
+  /// Capitalizes the first letter, and adds a final period.
+  static func closed(_ text: String) -> String {
     guard let first = text.first else { return "" }
     let start = first.isLowercase ? first.uppercased() + text.dropFirst() : text
-    return blockSafe(".!?:".contains(start.last ?? ".") ? start : start + ".")
+    return ".!?:".contains(start.last ?? ".") ? start : start + "."
   }
 
   /// Escapes text that would otherwise start a list, a heading or a horizontal rule.
-  private static func blockSafe(_ text: String) -> String {
+  static func blockSafe(_ text: String) -> String {
     guard let first = text.first else { return text }
     if "-+=".contains(first) { return "\\" + text }
     let digits = text.prefix { $0.isASCII && $0.isNumber }
