@@ -6,8 +6,8 @@ import TextFormatting
 
 /// Reconciles a report's decisions with a folder of decision records, one file per decision. A
 /// review of alternatives adds one record, for the choice between them. A review of one spec adds a
-/// record for each decision that is hard to reverse. Both kinds of review keep all existing records
-/// up to date.
+/// record for each decision that is hard to reverse. Both kinds of review keep the existing records
+/// of the same system up to date, and leave all others alone.
 ///
 /// A record covers one topic for a set of subjects, and stays active while the decision is
 /// unchanged. A proposed record is regenerated from the analysis; an accepted or rejected one is
@@ -36,7 +36,8 @@ package struct RecordFolder {
     (self.result, decisions) = (result, result.records())
     for file in files.sorted(by: { $0.name.utf8.lexicographicallyPrecedes($1.name.utf8) }) {
       last = max(last, RecordFile.number(of: file.name) ?? 0)
-      guard let record = RecordFile(name: file.name, text: file.text) else { continue }
+      guard let record = RecordFile(name: file.name, text: file.text), record.isAbout(result.system)
+      else { continue }
       texts[file.name] = file.text
       records.append(record)
     }
@@ -88,7 +89,7 @@ package struct RecordFolder {
   }
 
   /// The topic of a record that compares specs. Its subjects are the names of those specs.
-  private static let optionsTopic = "decision"
+  static let optionsTopic = "decision"
 
   /// Refreshes or supersedes an active record that compares at least two of these specs, or else
   /// adds a record.
@@ -114,7 +115,8 @@ package struct RecordFolder {
     last += 1
     records.append(
       RecordFile(
-        number: last, topic: topic, choice: choice, subjects: subjects, status: "proposed",
+        number: last, system: result.system.name, topic: topic, choice: choice, subjects: subjects,
+        status: "proposed",
         date: result.system.date.map { VisibleText.line($0) }, body: body))
   }
 

@@ -104,7 +104,8 @@ import Testing
   @Test func `an accepted record of a minor topic is kept, or superseded if it is outdated`() {
     func file(_ choice: String) -> RecordTests.Files {
       let record = RecordFile(
-        number: 1, topic: "backup", choice: choice, subjects: ["db"], status: "accepted",
+        number: 1, system: nil, topic: "backup", choice: choice, subjects: ["db"],
+        status: "accepted",
         date: nil, body: "\n# Backups\n\n")
       return [(record.name, record.text)]
     }

@@ -212,7 +212,8 @@ import Testing
 
   @Test func `subjects may have any name`() throws {
     let record = RecordFile(
-      number: 7, topic: "replication", choice: "../x", subjects: ["a\"b", "c\nd", "é, f"],
+      number: 7, system: nil, topic: "replication", choice: "../x",
+      subjects: ["a\"b", "c\nd", "é, f"],
       status: "proposed", date: nil, body: "\n# T\n\n")
     #expect(record.name == "0007-replication----x.md")
     let read = try #require(RecordFile(name: record.name, text: record.text))
