@@ -22,6 +22,7 @@ let:
   byzantine: operation.read_stores.filter(s, known(s.replication) && s.replication == 'bft')
   # How reads are served today.
   answered_by: "known(operation.answered_by) ? operation.answered_by : ''"
+  is_cached: operation.read_stores.exists(s, s.role == 'cache')
   stays_with_one_copy: known(operation.session_by) && operation.session_by == 'sticky'
   carries_session:
     - known(operation.session_by) && operation.session_by in ['position', 'sticky']
@@ -33,10 +34,12 @@ when:
   - "!operation.is_write && size(operation.client_regions) > 0"
   - operation.read_stores.exists(s, s.nodes > 1 && s.role == 'source-of-truth')
 current: >-
-  carries_session ? 'near-with-position' : reads_several || answered_by == 'quorum' ? 'quorum'
+  carries_session ? 'near-with-position' : is_cached ? 'near' : reads_several || answered_by == 'quorum' ? 'quorum'
   : answered_by == 'leader' ? 'leader' : answered_by == 'near' ? 'near' : ''
 today:
-  - if: answered_by == 'near' && !carries_session && known(operation.reads_from) && operation.reads_from == 'cache'
+  - if: >-
+      !carries_session
+      && (is_cached || answered_by == 'near' && known(operation.reads_from) && operation.reads_from == 'cache')
     say: Reads from a cache
 options:
   near:

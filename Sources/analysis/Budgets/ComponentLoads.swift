@@ -11,7 +11,10 @@ extension BudgetSheet {
       for access in model.plan(of: operation).accesses {
         rates[access.store.name, default: .zero] += runs * model.share(access.misses, .peak)
       }
-      if let service = operation.service, !operation.consumes.isEmpty {
+      // The loop below counts the requests of a service that other operations call.
+      if let service = operation.service,
+        !operation.consumes.isEmpty || model.callers(of: service).isEmpty
+      {
         rates[service.name, default: .zero] += model.executions(of: operation, .peak)
       }
       for broker in operation.publishes.compactMap(\.store) {

@@ -5,19 +5,37 @@ import Evidence
 import Markup
 import ReportBuilder
 import ReportModel
+import SystemModel
 
 extension AnalysisResult {
   /// Compares this design, which the author has chosen, with its alternatives.
   ///
-  /// - Parameter paths: The path of each spec, starting with this one.
+  /// - Parameters:
+  ///   - paths: The path of each spec, starting with this one.
+  ///   - analyze: Analyzes the files of the option at an index again, after they were edited.
   /// - Throws: If a spec has no architecture, and none can be proposed.
   package func options(
-    _ alternatives: [AnalysisResult], at paths: [String], evidence: ReportOptions.Evidence
+    _ alternatives: [AnalysisResult], at paths: [String], evidence: ReportOptions.Evidence,
+    analyze: (Int, [SourceFile]) throws -> AnalysisResult
   ) throws(DiagnosticError) -> ReportedOptions {
+    let (results, names) = ([self] + alternatives, Self.names(of: paths).map(MarkdownText.code))
+    let shared = SharedRequirements(results.map(\.analysis))
     var designs: [ScoredDesign] = []
-    for result in [self] + alternatives { designs.append(try result.scored()) }
-    let comparison = OptionComparison(designs, names: Self.names(of: paths).map(MarkdownText.code))
+    var notes: [String] = []
+    for (index, result) in results.enumerated() {
+      let edits = shared.edits(for: index)
+      let files =
+        edits.isEmpty ? nil : SpecEditor(result.analysis.facts.file).applying(edits)?.files
+      // If the requirements do not fit this spec, it keeps its own, and a caveat says that they differ.
+      let equal = files.flatMap { try? analyze(index, $0) }
+      designs.append(try (equal ?? result).scored())
+      guard equal != nil else { continue }
+      let keys = Phrasing.subjects(edits.map(\.text), limit: 3, style: MarkdownText.code)
+      notes.append("\(names[index]) is also judged by \(keys), from another option.")
+    }
+    let comparison = OptionComparison(designs, names: names)
     var options = comparison.reported
+    options.caveats = notes + options.caveats
     options.caveats += zip(options.options, designs).filter(\.1.isProposal).map { option, _ in
       "\(option.name) has no architecture yet, so its column describes the spec that `dsdesign design` prints."
     }

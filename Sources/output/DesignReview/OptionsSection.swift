@@ -11,6 +11,8 @@ extension Review {
       /// The author's description of this option; `nil` if there is none, or if all options have
       /// the same description.
       package let description: String?
+      /// A line that names the option with which the points compare; `nil` if there are only two.
+      package let reference: String?
       /// The advantages, the disadvantages and the author's reasons, each with its label.
       package let points: [Line]
     }
@@ -44,7 +46,9 @@ extension Review {
       let question =
         "Which of \(Phrasing.joined(options.map(\.name))) should \(MarkdownText.inline(result.system.name)) use?"
       self.question =
-        result.review.value.author.problem.map { "**From the author:** \($0)" }
+        result.review.value.author.problem.map {
+          "**From the author:**\($0.contains("\n") ? "\n\n" : " ")\($0)"
+        }
         ?? [isDescribed ? nil : options[0].summary, question].compactMap(\.self)
         .joined(separator: " ")
       drivers = compared.drivers.map(Line.init)
@@ -57,7 +61,9 @@ extension Review {
           + option.rationale.map { "**The author adds:** \($0)" }
         return Item(
           name: option.name, isChosen: index == 0, description: isDescribed ? option.summary : nil,
-          points: (points.isEmpty ? ["It is neither better nor worse than the others."] : points)
+          reference: options.count > 2 ? "Compared with \(option.reference):" : nil,
+          points: (points.isEmpty
+            ? ["It is neither better nor worse than \(option.reference)."] : points)
             .map(Line.init))
       }
       benchmark = compared.evidence?.markdown()

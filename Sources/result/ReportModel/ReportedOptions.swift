@@ -13,6 +13,8 @@ package struct ReportedOptions: Sendable {
     /// The advantages and disadvantages as sentences, most important first.
     package var advantages: [String] = []
     package var disadvantages: [String] = []
+    /// The name of the option with which both are compared.
+    package var reference = ""
 
     package init(name: String, file: String) { (self.name, self.file) = (name, file) }
   }
@@ -50,8 +52,8 @@ package struct ReportedOptions: Sendable {
   }
 }
 
-/// The author's free-text statements about a design, escaped as Markdown. The analysis ignores
-/// them.
+/// The author's free-text statements about a design, as Markdown blocks. The entries of the lists are
+/// indented to follow a bullet. The analysis ignores them.
 package struct AuthorStatement: Sendable {
   package let problem: String?
   package let nonGoals: [String]

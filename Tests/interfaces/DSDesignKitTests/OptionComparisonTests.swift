@@ -33,7 +33,8 @@ import Testing
   private func compare(_ texts: String...) throws -> ReportedOptions {
     let results = try texts.map(analyze)
     return try results[0].options(
-      Array(results.dropFirst()), at: texts.indices.map { "\($0).yaml" }, evidence: .none)
+      Array(results.dropFirst()), at: texts.indices.map { "\($0).yaml" }, evidence: .none
+    ) { try Session().analyze($1) }
   }
 
   @Test func `moving read-only data to an identical store does not make it more durable`() throws {

@@ -131,7 +131,13 @@ struct ReviewCommand: ParsableCommand {
     let distinct = paths.indices.filter { paths.firstIndex(of: paths[$0]) == $0 }.map { paths[$0] }
     guard distinct.count > 1 else { return nil }
     let others = try distinct.dropFirst().map { try common.analyze($0, options: options) }
-    return try chosen.options(others, at: distinct, evidence: evidence)
+    return try chosen.options(others, at: distinct, evidence: evidence) { index, files in
+      let configuration = try ProjectConfiguration.nearest(to: distinct[index])
+      var options = options
+      options.rules = configuration.rules
+      return try common.session(configuration).analyze(
+        files, options: options, withChecklist: false)
+    }
   }
 
   /// The format specified on the command line, or else the format implied by the output file's

@@ -56,7 +56,9 @@ struct RecordText {
       ("### Consequences", [list(compared.consequences), options.shared]),
       (
         "## Pros and Cons of the Options",
-        options.items.flatMap { ["### \($0.name)", $0.description, list($0.points.map(\.text))] }
+        options.items.flatMap {
+          ["### \($0.name)", $0.description, $0.reference, list($0.points.map(\.text))]
+        }
       ),
       ("## Benchmarks", [options.benchmark]),
     ]

@@ -36,7 +36,9 @@ extension Criteria {
       }
       return Criterion(
         title: "Requests to \(code)", gain: "less load on \(code)",
-        values: values, tolerance: Self.estimateTolerance)
+        values: values,
+        tolerance: Set(graphs.map { isCached(name, in: $0) }).count > 1 ? 1 : Self.estimateTolerance
+      )
     }
     let own = all.map { rates -> Criterion.Value in
       let texts = rates.filter { !components.contains($0.key) && $0.value.high > 0 }
@@ -46,6 +48,14 @@ extension Criteria {
     }
     return (shared + refills + backlogs).filter(\.separates)
       + [Criterion(title: "Requests to other components", gain: nil, values: own)]
+  }
+
+  /// Whether a cache serves reads of a store. If only some designs have one, any load that it saves counts.
+  private func isCached(_ name: String, in graph: Graph) -> Bool {
+    graph.operations.contains { operation in
+      operation.readStores.contains { $0.name == name }
+        && operation.readStores.contains { $0.role == .cache }
+    }
   }
 
   private var backlogs: [Criterion] {

@@ -164,6 +164,8 @@ extension Criteria {
 
   // MARK: Nodes, zones, regions and links
 
+  private static let queue = "the queue"
+
   private typealias Outcomes = [(operation: String, outcome: FailureOutcome)]
 
   private static let failureNames: [(kind: FailureCase.Kind, name: String)] = [
@@ -178,11 +180,13 @@ extension Criteria {
 
   /// The criteria for downtime and data loss. Failure kinds with the same consequences share one.
   var failures: [Criterion] {
-    let all = Self.failureNames.map { (name: $0.name, outcomes: outcomes(of: $0.kind)) }
     func criteria(_ noun: String, _ goal: Priority, _ values: ([Outcomes]) -> [Criterion.Value])
       -> [Criterion]
     {
-      all.groups { values($0.outcomes).map(\.cell) }.map { alike in
+      let all = Self.failureNames.map {
+        (name: $0.name, outcomes: outcomes(of: $0.kind, withConsumers: goal == .durability))
+      }
+      return all.groups { values($0.outcomes).map(\.cell) }.map { alike in
         let failure = English.list(alike.map(\.name), lastSeparator: " or ")
         return Criterion(
           title: "\(English.capitalized(noun)) in \(failure)", gain: "less \(noun)", goal: goal,
@@ -196,18 +200,42 @@ extension Criteria {
   }
 
   /// For each design, the outcomes for the operations whose outcome is known in all designs.
-  private func outcomes(of kind: FailureCase.Kind) -> [Outcomes] {
+  ///
+  /// - Parameter withConsumers: Whether an operation also has the outcomes of those that continue its work.
+  private func outcomes(of kind: FailureCase.Kind, withConsumers: Bool) -> [Outcomes] {
     var all = designs.map { _ in Outcomes() }
     for name in operations {
-      let own = each(name) {
-        $0.numbers.operations[$1].losses.filter { $0.loss.kind == kind }.map(\.outcome)
+      let own = each(name) { analysis, index -> Outcomes in
+        let graph = analysis.facts.graph
+        let chain =
+          [graph.operations[index]]
+          + (withConsumers ? consumers(after: graph.operations[index], in: graph) : [])
+        return chain.compactMap { analysis.description.operations.position(of: $0.name) }.flatMap {
+          position in
+          analysis.numbers.operations[position].losses.filter { $0.loss.kind == kind }
+            .map { (graph.operations[position].name, $0.outcome) }
+        }
       }
       guard !own.contains(where: \.isEmpty),
-        !own.joined().contains(where: { $0.isIncomplete || $0.state == .unknown })
+        !own.joined().contains(where: { $0.outcome.isIncomplete || $0.outcome.state == .unknown })
       else { continue }
-      for index in all.indices { all[index] += own[index].map { (name, $0) } }
+      for index in all.indices { all[index] += own[index] }
     }
     return all
+  }
+
+  /// The operations that an operation's events trigger, directly or through other events.
+  private func consumers(after operation: OperationNode, in graph: Graph) -> [OperationNode] {
+    var chain = [operation]
+    var position = 0
+    while position < chain.count {
+      let events = Set(chain[position].publishes.map(\.event))
+      chain += graph.operations.filter { next in
+        next.consumes.contains { events.contains($0.event) } && !chain.contains { $0 === next }
+      }
+      position += 1
+    }
+    return Array(chain.dropFirst())
   }
 
   /// Returns the keys whose values differ between designs. A missing key counts as zero.
@@ -235,10 +263,17 @@ extension Criteria {
 
   private func losses(_ all: [Outcomes]) -> [Criterion.Value] {
     // Skip items that no compared operation writes, because the outcomes say nothing about them.
-    let writers = Set(all[0].map(\.operation))
-    let unexamined = Set(
-      graphs.flatMap(\.data).filter { writers.isDisjoint(with: $0.writers.map(\.name)) }
-        .map { MarkdownText.code($0.name) })
+    var unexamined = Set(
+      zip(graphs, all).flatMap { graph, outcomes in
+        let writers = Set(outcomes.map(\.operation))
+        return graph.data.filter { writers.isDisjoint(with: $0.writers.map(\.name)) }.map {
+          MarkdownText.code($0.name)
+        }
+      })
+    // A design that has no queue cannot lose one, and that is no advantage.
+    if graphs.contains(where: { $0.stores.allSatisfy(\.messaging.isEmpty) }) {
+      unexamined.insert(Self.queue)
+    }
     let harms = zip(graphs, all).map { graph, outcomes in
       lostData(in: graph, outcomes)?.filter { !unexamined.contains($0.key) }
     }
@@ -260,7 +295,7 @@ extension Criteria {
   }
 
   /// Scores the loss of each durable item: 1 if its latest writes are lost, and 2 if all replicas
-  /// are.
+  /// are. A lost message counts as the latest writes that its consumers would have made.
   private func lostData(in graph: Graph, _ outcomes: Outcomes) -> [String: Double]? {
     guard !outcomes.contains(where: \.outcome.isLossUnknown) else { return nil }
     let losses = unique(outcomes.flatMap(\.outcome.storeLosses)).flatMap {
@@ -271,10 +306,15 @@ extension Criteria {
       let items = store.data.filter {
         $0.home === store && $0.value.derivedFrom.isEmpty && (isWhole || kept.contains($0.name))
       }
-      let messages = isWhole && !store.messaging.isEmpty ? ["the queue"] : []
+      let hasMessages = isWhole && !store.messaging.isEmpty
+      let pending = store.messaging.filter {
+        hasMessages && $0.consumes.contains { $0.store === store }
+      }
+      .flatMap(\.writes).filter(\.value.derivedFrom.isEmpty)
+      let messages = hasMessages && pending.isEmpty ? [Self.queue] : []
       return (items.map { MarkdownText.code($0.name) } + messages).map {
         ($0, loss.loses == .everyCopy ? 2 : 1)
-      }
+      } + pending.map { (MarkdownText.code($0.name), 1) }
     }
     return Dictionary(losses, uniquingKeysWith: max)
   }

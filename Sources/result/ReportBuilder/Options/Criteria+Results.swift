@@ -112,6 +112,24 @@ extension Criteria {
       values: values)
   }
 
+  /// The requests that a design lacks, although another design serves them. Operations that only other
+  /// operations call or trigger are a matter of design.
+  var coverage: Criterion {
+    let served = graphs.map { graph in
+      let invoked = Set(graph.operations.flatMap { $0.value.invokes.entries.map(\.name) })
+      return graph.operations.filter { $0.isRequest && !invoked.contains($0.name) }.map(\.name)
+    }
+    let values = graphs.map { graph -> Criterion.Value in
+      let missing = unique(served.flatMap(\.self)).filter { graph.operation($0) == nil }
+      return .init(
+        cell: missing.isEmpty ? "none" : names(missing),
+        sentence: missing.isEmpty
+          ? nil : "It omits \(names(missing)), so the comparison cannot favor it.",
+        harm: Dictionary(uniqueKeysWithValues: missing.map { ($0, 1) }), isDecisive: false)
+    }
+    return Criterion(title: "Missing operations", gain: nil, values: values)
+  }
+
   /// The criteria for stale reads. Stale reads alone do not make another design preferable, unless
   /// a requirement forbids them.
   var freshness: [Criterion] {
@@ -155,6 +173,12 @@ extension Criteria {
     let requests = operations.filter { graphs[0].operation($0)?.isRequest == true }
     return requests.filter { isPriority || !isWithinTarget($0) }.map { name in
       let code = MarkdownText.code(name)
+      let targets = graphs.compactMap {
+        $0.operation(name)?.plan.requirements.latency?.value.entries.last?.duration.value
+      }
+      let floor = max(
+        Self.imperceptibleMilliseconds,
+        (targets.min()?.inSeconds ?? 0) * 1000 * Self.comfortableShare)
       let values = each(name) { analysis, index -> Criterion.Value in
         let numbers = analysis.numbers.operations[index]
         guard let p99 = numbers.latency?.milliseconds(atQuantile: 0.99) else {
@@ -163,7 +187,7 @@ extension Criteria {
         let text = (numbers.isLatencyBound ? "at least " : "") + NumberText.milliseconds(p99)
         return .init(
           cell: text, sentence: "The estimated p99 latency of \(code) is \(text).",
-          harm: ["": max(p99, Self.imperceptibleMilliseconds)],
+          harm: ["": max(p99, floor)],
           isDecisive: !each(name) { $0.numbers.operations[$1].isLatencyBound }.contains(true))
       }
       return Criterion(
@@ -176,4 +200,6 @@ extension Criteria {
   static let estimateTolerance = 1.3
   /// Latencies below this value count as equal, except when checking a requirement.
   private static let imperceptibleMilliseconds = 10.0
+  /// So do latencies below this share of their target.
+  private static let comfortableShare = 0.25
 }

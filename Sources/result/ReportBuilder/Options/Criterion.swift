@@ -50,8 +50,9 @@ struct Criterion {
     values.indices.contains { isWorse(design, than: $0) }
   }
 
-  func isAdvantage(of design: Int) -> Bool {
-    !isDisadvantage(of: design) && values.indices.contains { isWorse($0, than: design) }
+  /// Whether one design is better than another in some quantity, and worse in none.
+  func isBetter(_ one: Int, than other: Int) -> Bool {
+    isWorse(other, than: one) && !isWorse(one, than: other)
   }
 }
 

@@ -30,15 +30,33 @@ extension OptionComparison {
     var option = ReportedOptions.Option(name: names[index], file: spec.facts.file.name)
     option.summary = ContextParagraph(analysis: spec).purpose
     option.rationale = AuthorStatement(spec.description).rationale
-    option.advantages = advantages(of: index).compactMap(\.values[index].sentence)
-    option.disadvantages = unique(
-      criteria.filter { $0.isDisadvantage(of: index) }.compactMap(\.values[index].sentence)
-        + decisions.flatMap { $0.uses[index]?.costs ?? [] })
+    let other = reference(for: index)
+    option.reference = names[other]
+    option.advantages = criteria.filter { $0.gain != nil && $0.isBetter(index, than: other) }
+      .compactMap(\.values[index].sentence)
+    option.disadvantages = disadvantages(of: index, against: [other])
     return option
   }
 
-  private func advantages(of index: Int) -> [Criterion] {
-    criteria.filter { $0.isAdvantage(of: index) && $0.gain != nil }
+  /// The design with which both the advantages and the disadvantages of a design are compared: the
+  /// first design, and for that one its strongest rival.
+  private func reference(for index: Int) -> Int {
+    guard index == 0 else { return 0 }
+    func lead(_ rival: Int) -> Int { criteria.count { $0.favors(rival, over: 0) } }
+    return winner.flatMap { $0.index == 0 ? nil : $0.index } ?? names.indices.dropFirst().max {
+      lead($0) < lead($1)
+    } ?? 0
+  }
+
+  private func disadvantages(of index: Int, against others: [Int]) -> [String] {
+    let worse = criteria.filter { criterion in
+      others.contains { criterion.isWorse(index, than: $0) }
+    }
+    let own = decisions.filter { decision in
+      others.contains { decision.uses[$0]?.title != decision.uses[index]?.title }
+    }
+    return unique(
+      worse.compactMap(\.values[index].sentence) + own.flatMap { $0.uses[index]?.costs ?? [] })
   }
 
   /// Lists the advantages of a design over the others; `nil` if it has none.
@@ -155,7 +173,7 @@ extension OptionComparison {
     let revisit = decisions.compactMap { $0.uses[0]?.revisit.first }.map {
       "Revisit the choice if \(English.lowercasingFirst($0))"
     }
-    return option(0).disadvantages + unique(revisit)
+    return disadvantages(of: 0, against: Array(names.indices.dropFirst())) + unique(revisit)
   }
 
   private var caveats: [String] {
@@ -185,11 +203,15 @@ extension OptionComparison {
 extension AuthorStatement {
   init(_ spec: SystemDescription) {
     let system = spec.system.value
-    func sentences(_ texts: [String]) -> [String] {
-      texts.map { MarkdownText.inline($0) }.filter { !$0.isEmpty }.map(MarkdownText.sentence)
+    func items(_ texts: [String]) -> [String] {
+      texts.map {
+        MarkdownText.authored($0).replacing("\n", with: "\n  ").replacing("\n  \n", with: "\n\n")
+      }
+      .filter { !$0.isEmpty }
     }
+    let problem = MarkdownText.authored(system.problem?.value ?? "")
     self.init(
-      problem: sentences([system.problem?.value ?? ""]).first,
-      nonGoals: sentences(system.nonGoals.values), rationale: sentences(system.rationale.values))
+      problem: problem.isEmpty ? nil : problem, nonGoals: items(system.nonGoals.values),
+      rationale: items(system.rationale.values))
   }
 }

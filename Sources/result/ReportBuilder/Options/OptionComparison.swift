@@ -27,6 +27,7 @@ package struct OptionComparison {
   /// the problems that all designs have.
   let problems: [Criterion]
   let sharedProblems: [[Finding]]
+  private let coverage: Criterion
 
   package init(_ designs: [ScoredDesign], names: [String]) {
     let source = Criteria(designs)
@@ -34,9 +35,9 @@ package struct OptionComparison {
     let problems = source.problems(besides: requirements.filter(\.separates).flatMap(\.findings))
     (self.source, self.names, sharedProblems) = (source, names, problems.shared)
     self.problems = problems.differing
-    decisions = DifferingDecision.all(in: source)
+    (decisions, coverage) = (DifferingDecision.all(in: source), source.coverage)
     let all: [[Criterion]] = [
-      decisions.map(\.criterion), problems.differing, source.interruptedPublications,
+      [coverage], decisions.map(\.criterion), problems.differing, source.interruptedPublications,
       source.isolation,
       source.failures, source.freshness, source.latencies, source.loads, [source.operatingWork],
     ]
@@ -62,6 +63,7 @@ package struct OptionComparison {
   }
 
   private func reason(for one: Int, over other: Int) -> Reason? {
+    guard !coverage.isWorse(one, than: other) else { return nil }
     if criteria.dominates(one, other) { return .dominance }
     if requirements.dominates(one, other) { return .requirements }
     // The spec's `priorities` cannot make a design the winner if that design does worse on
