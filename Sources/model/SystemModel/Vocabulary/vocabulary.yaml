@@ -129,6 +129,8 @@ advice:
     say: "omit it to have the replicas proposed; a store that you already run has its own count: `stores: {db: {product: sql, replicas: 3}}`"
   - {for: description.version, say: "the version of the format is `dsdesign: 1`, so remove this key"}
   - {for: operation.external, say: "a third party is a service, and not an operation: `services: {NAME: {external: true}}`"}
+  - for: step.timeout
+    say: to limit the wait for its call, set `call_timeout` on the operation; `timeout` there is how long its own callers wait
   - for: service.timeout
     say: to limit the wait for this service, set `call_timeout` on the operations that call it; for its failover, set `failover.timeout`
 
