@@ -3,6 +3,15 @@
 # the spec (the first one whose `if` holds; findings in `categories` and from `rules` also count), the
 # expected behavior (`expects`) and a game day that tests it (`verify`). `open` is shown when the spec has no field that
 # could answer the question. If `rules` lists a property of the model checker, the item also shows its checks.
+#
+# `claims` are the yes-or-no questions of a walk on a terminal. Each has an `ask` that starts with "Does" or "Do", or a
+# failure to `rehearse`, and says what goes wrong `otherwise`. It is asked for each finding to verify whose presumption or
+# settling key is in `settles`, and for the most important subject for which `when` holds, ranked by `severity`.
+# `key` records the answer in the spec, with `if_yes` or a value like `example`, or with `if_no`. For a violation, the
+# model checker supplies the key. Every walk covers the items with `always_covered`, and a tenfold load makes an answer
+# to one with `depends_on_load` stale.
+#
+# Older answers files have a hash of the facts that `when` and `answers` read, so changing those makes answers stale.
 
 - id: leader-fails
   title: Leader failure
@@ -60,6 +69,11 @@
           if: store.fails_over == 'majority' || store.failover.fencing in ['token', 'stonith', 'lease']
           says: "{store.name} fails over automatically, fences the old leader, and keeps acknowledged writes."
           points: [store.failover.fencing, store.replicas]
+      by_provider:
+        answer: yes
+        if: store.nodes == 1 && !store.zone_loss_stops
+        says: The provider replicates {store.name} across zones, and fails over automatically.
+        points: [store.replicas]
       expects:
         - if: known(store.failover.timeout)
           say: >-
@@ -99,6 +113,46 @@
       verify: >-
         Add the `replicas` of {store.name} to the spec to get an exercise for this item. If its provider hides them,
         list only the region.
+  always_covered: true
+  claims:
+    - id: fenced-leader
+      for: store
+      settles: [fencing]
+      ask: Does a failover of {store.name} stop the old leader from accepting writes?
+      otherwise: Two leaders can accept conflicting writes.
+      key: .failover.fencing
+      example: stonith
+      if_no: none
+    - id: fenced-instance
+      for: service
+      settles: [fencing]
+      ask: Does a failover of {service.name} stop the old instance from acting?
+      otherwise: Two instances can act at the same time.
+      key: .failover.fencing
+      example: token
+      if_no: none
+    - id: fenced-holder
+      for: coordination
+      settles: [fencing]
+      ask: Does every resource that {coordination.name} protects reject a stale fencing token?
+      otherwise: A holder that was paused can write after it has lost the lock.
+      key: .fencing
+      if_yes: token
+      if_no: none
+    - id: failover-rehearsed
+      for: store
+      when: ["!(store.role in ['cache', 'blob']) && !store.in_process", size(store.operations) > 0]
+      unless: known(store.failover_tested) && store.failover_tested < duration('8784h')
+      rehearse:
+        - if: store.nodes == 1 && store.zone_loss_stops
+          say: the loss of the only {store.name} node, and its recovery
+        - if: store.nodes == 1
+          say: a reset of all connections to {store.name}, as in a failover by its provider
+        - say: a failover of {store.name} under load
+      otherwise: An untested failover can stall, or leave clients connected to the old leader.
+      key: .failover_tested
+      example: 30d (the time since the test)
+      if_no: never
   otherwise: The spec has no lock, leader election or store with a leader, other than caches and blob stores.
   sources: [{cite: ongaro14, at: ch. 3}, {cite: klep16}, {cite: sre16, at: ch. 23}]
   examples:
@@ -215,6 +269,18 @@
             last: first in both directions, then in one direction, then with clients still able to reach both sides.
             Record the responses that each client receives. Look for writes accepted on both sides, and for writes that
             are lost when the partition heals.
+  always_covered: true
+  claims:
+    - id: region-partition-rehearsed
+      for: store
+      when: store.region_count > 1
+      rehearse: a network partition between the {store.name} replicas in {names(store.regions)}
+      otherwise: Both sides can accept writes that conflict, or neither side can serve requests.
+    - id: partition-rehearsed
+      for: operation
+      when: size(operation.stores) > 0
+      rehearse: a network partition that separates {operation.name} from {names(operation.stores)}
+      otherwise: Requests can hang, or report a failure for a write that was committed.
   otherwise: No operation reads or writes a store.
   sources: [{cite: gl02}, {cite: brewer12}, {cite: alquraishi20}]
   examples:
@@ -294,6 +360,60 @@
             must take effect exactly once.
         - if: size(operation.publishes) > 0
           also: Each one must also have published {names(operation.publishes.map(p, p.event))}.
+  always_covered: true
+  claims:
+    - id: outbox
+      for: operation
+      settles: [outbox, via]
+      ask: Does {operation.name} commit its events with its write, through an outbox or change data capture?
+      otherwise: A crash between the commit and the publication loses the event.
+      key: ".publishes.{operation.publishes.map(p, p.event)}.via"
+      example: outbox
+      if_no: dual-write
+    - id: durable-progress
+      for: operation
+      settles: [finishing, progress]
+      ask: Does {operation.name} record its progress durably, so that its work is finished or undone after a crash?
+      otherwise: A crash leaves the work incomplete, and nothing notices.
+      key: .progress
+      if_yes: durable
+      if_no: none
+    - id: one-transaction
+      for: operation
+      settles: [coordinated_by]
+      ask: Does {operation.name} write {names(operation.writes)} in one transaction?
+      otherwise: A crash leaves only some of the writes.
+      if_no: none
+    - id: retriable-step
+      for: operation
+      settles: [retriable]
+      ask: Does this step of {operation.name} always succeed in the end, if it is retried?
+      otherwise: A rejection leaves the earlier steps in place.
+      if_no: "false"
+    - id: late-acknowledgment
+      for: operation
+      when: operation.consumes.exists(c, !known(c.delivery) && !known(c.ack)) && (operation.is_write || size(operation.calls) > 0)
+      ask: >-
+        Does {operation.name} acknowledge each {names(operation.consumes.map(c, c.event))} message only after it has
+        finished its work?
+      otherwise: A crash after the acknowledgment loses the message.
+      severity: medium
+      key: ".consumes.{operation.consumes.map(c, c.event)}.ack"
+      if_yes: after-processing
+      if_no: before-processing
+    - id: failed-call-retried
+      for: operation
+      when:
+        - operation.is_write && size(operation.effect_calls) > 0
+        - "!known(operation.retries.attempts) && size(operation.consumes) == 0 && !known(operation.every)"
+      ask: Does {operation.name} retry or reconcile a call to {names(operation.effect_calls)} that fails or times out?
+      otherwise: The call is lost, or takes effect without a record.
+      severity: medium
+    - id: lost-response-rehearsed
+      for: operation
+      when: operation.is_write || size(operation.calls) > 0
+      rehearse: the loss of a response to {operation.name}, after its work was done
+      otherwise: The caller can give up on work that was done, or wait forever.
   otherwise: No operation writes data or calls a service.
   sources: [{cite: awsjit}, {cite: sre16, at: ch. 22}, {cite: helland07}]
   examples:
@@ -351,6 +471,71 @@
             take effect exactly once.
         - if: size(operation.consumes) > 0
           also: Also kill the consumer before it acknowledges a message, to force a redelivery.
+  always_covered: true
+  claims:
+    - id: idempotent
+      for: operation
+      settles: [idempotency, idempotent]
+      when:
+        - operation.is_write || size(operation.effect_calls) > 0 && size(operation.consumes) > 0
+        - "!known(operation.safe_to_repeat) && !operation.steps.exists(s, known(s.idempotency_key))"
+        - none: operation.is_write && operation.writes.all(d, known(d.class) && d.class == 'telemetry')
+      ask:
+        - if: size(operation.effect_calls) > 0 && size(operation.writes) == 0
+          say: Does {operation.name} send an idempotency key to {names(operation.effect_calls)}?
+        - if: size(operation.effect_calls) > 0
+          say: >-
+            Does a repeat of {operation.name} leave {names(operation.writes)} unchanged, and send the same idempotency
+            key to {names(operation.effect_calls)}?
+        - if: size(operation.writes) > 0
+          say: Does a repeat of {operation.name} leave {names(operation.writes)} unchanged, even if both run concurrently?
+        - say: Does {operation.name} detect a repeat, and skip its work?
+      otherwise: A retry or a redelivery takes effect twice.
+      severity: medium
+      key: .idempotent
+      if_yes: "true"
+      if_no: "false"
+    - id: callee-deduplicates
+      for: service
+      settles: [idempotency_keys]
+      ask: Does {service.name} ignore a second request with the same idempotency key?
+      otherwise: A retried call takes effect twice.
+      if_no: "false"
+    - id: callee-read-only
+      for: service
+      settles: [read_only]
+      ask: Do calls to {service.name} only read, without any side effect?
+      otherwise: A repeated or abandoned call leaves an effect.
+      if_no: "false"
+    - id: entity-key
+      for: operation
+      settles: [idempotency_key]
+      ask: Does {operation.name} derive its idempotency key from the row that it acts on?
+      otherwise: Two runs for one row both take effect.
+    - id: single-firing
+      for: operation
+      settles: [fires_on]
+      ask: Does the schedule of {operation.name} fire on only one instance?
+      otherwise: Every instance runs the job.
+      if_no: every-instance
+    - id: no-resubmission
+      for: operation
+      settles: [repeated_by_users]
+      ask: Does the client keep a user from submitting {operation.name} again after a timeout?
+      otherwise: The second request takes effect too.
+      if_no: "true"
+    - id: retry-deadline
+      for: operation
+      settles: [retry_deadlines]
+      ask: Do the retries of {operation.name} stop before their idempotency key expires?
+      otherwise: A late retry counts as a new request.
+      key: .retries.max_elapsed
+      example: 12h
+    - id: duplicate-rehearsed
+      for: operation
+      when: operation.is_write || size(operation.effect_calls) > 0
+      rehearse: two identical {operation.name} requests at the same time
+      otherwise: Both can pass the check for duplicates, and take effect.
   otherwise: No operation has side effects.
   sources: [{cite: helland07}, {cite: awsjit}]
   examples:
@@ -418,6 +603,34 @@
         At peak load, use a proxy or tc netem on the caller's side to delay every response from {callee} by ten times its usual p99
         for 15 minutes: first on one instance, then on all. Watch the p99 latency of {operation.name}, its service's
         threads and connections, and the other operations.
+  always_covered: true
+  claims:
+    - id: call-timeouts
+      for: system
+      let:
+        waiting: system.operations.filter(o, size(o.calls) > 0 && !known(o.call_timeout))
+        callees: system.services.filter(s, waiting.exists(o, o.calls.exists(c, c.name == s.name)))
+      when: size(waiting) > 1
+      ask: Does every call to {names(callees)} have a timeout?
+      otherwise: A callee that hangs holds the threads and connections of its callers, until they stop responding too.
+      severity: medium
+    - id: call-timeout
+      for: operation
+      when:
+        - size(operation.calls) > 0 && !known(operation.call_timeout)
+        - size(system.operations.filter(o, size(o.calls) > 0 && !known(o.call_timeout))) == 1
+      ask: Does {operation.name} have a timeout on its calls to {names(operation.calls)}?
+      otherwise: A callee that hangs holds the threads and connections of {operation.name}, until it stops responding too.
+      severity: medium
+      key: .call_timeout
+      example: 5s
+      if_no: none
+    - id: slow-dependency-rehearsed
+      for: operation
+      when: size(operation.stores) > 0 || size(operation.calls) > 0
+      let: {slow: "size(operation.calls) > 0 ? operation.calls.map(c, c.name) : operation.stores.map(s, s.name)"}
+      rehearse: a tenfold slowdown of {names(slow)}, and its effect on {operation.name}
+      otherwise: Waiting requests can use up a pool, and slow down unrelated operations.
   otherwise: No operation waits on a dependency.
   sources: [{cite: dean13}, {cite: gunawi18}, {cite: sre16, at: ch. 22}]
   examples:
@@ -598,6 +811,20 @@
       verify: >-
         Set one instance's clock back ten minutes. On that instance, read the result of a request handled elsewhere,
         then run {operation.name}. Readers must see the two in that order.
+  always_covered: true
+  claims:
+    - id: pause-rehearsed
+      for: coordination
+      when: known(coordination.lease.ttl)
+      rehearse: a pause of the {coordination.name} holder for longer than its lease
+      otherwise: The holder can go on writing after another process has taken over.
+    - id: clock-independent
+      for: system
+      let: {written: "system.data.filter(d, size(d.writers) > 0 && !known(d.timestamps) && !d.is_blob)"}
+      when: size(written) > 0
+      ask: >-
+        Does the application order its writes to {names(written)} without comparing timestamps from different hosts?
+      otherwise: If one clock is off, an older write can replace a newer one.
   otherwise: "Nothing in the spec depends on clocks: there is no lease, detector, last-write-wins data or clock error bound."
   sources: [{cite: klep16}, {cite: hlc14}, {cite: lamport78}]
   examples:
@@ -652,7 +879,17 @@
         - if: store.is_consensus && !store.is_service
           also: Writes must continue if and only if at least {store.majority} of the {store.voters} voters remain.
     - *unplaced-store
-  otherwise: No store in the spec has more than one node, other than caches.
+  always_covered: true
+  claims:
+    - id: replacement-rehearsed
+      for: store
+      when: store.nodes != 1 && store.role != 'cache' && !store.in_process
+      rehearse:
+        - if: store.is_service
+          say: adding or replacing one {store.name} instance under load, as in maintenance by its provider
+        - say: the replacement of one {store.name} node under load
+      otherwise: The new node can slow down the others, or serve requests before it is ready.
+  otherwise: The spec lists no store with several nodes, other than caches. A provider replaces the nodes that it hides.
   sources: [{cite: ongaro14, at: ch. 4}, {cite: etcd}]
   examples:
     - {answer: unknown, system: {topology: {regions: {r: {zones: [a, b, c]}}}, stores: {conf: {product: etcd, replicas: [r/a, r/b, r/c]}}}}
@@ -723,6 +960,25 @@
             In a full-scale test environment at peak load, cut power to all {store.name} nodes, or hard-kill their
             virtual machines. Start everything simultaneously, without a runbook. Compare the acknowledged writes with
             the stored data, and measure how long it takes to serve full load again.
+  always_covered: true
+  claims:
+    - id: cold-cache
+      for: store
+      when: store.stands_behind_a_cache && !known(store.capacity.without_cache)
+      ask: Does {store.name} sustain the peak load while the caches in front of it are empty?
+      otherwise: After a restart or a cache failure, the misses overload it, and the caches cannot refill.
+      severity: medium
+    - id: cold-start-rehearsed
+      for: store
+      when: store.role != 'cache' && !store.in_process
+      unless: known(store.full_restart_tested) && store.full_restart_tested < duration('8784h')
+      rehearse:
+        - if: store.is_service
+          say: a simultaneous restart of everything that uses {store.name}
+        - say: a simultaneous restart of all {store.name} nodes and their clients
+      otherwise: Components can wait for each other, or fail under the first load.
+      key: .full_restart_tested
+      example: 90d (the time since the test)
   otherwise: The spec has no store that must be durable.
   sources: [{cite: protaware18}, {cite: sre16, at: ch. 26}, {cite: bronson21}]
   examples:
@@ -790,6 +1046,25 @@
           also: >-
             Without a retry budget, {operation.name} can send up to {operation.rate *
             double(operation.retries.attempts)} requests/s. A 10% budget limits it to {operation.rate * 1.1}.
+  claims:
+    - id: backoff
+      for: operation
+      when: operation.retries.attempts > 1 && !known(operation.retries.jitter)
+      ask: Do the retries of {operation.name} use exponential backoff with jitter?
+      otherwise: All clients retry together, and keep a recovering dependency overloaded.
+      severity: medium
+      key: .retries.jitter
+      if_yes: "true"
+    - id: bounded-retries
+      for: operation
+      when: size(operation.calls) > 0 && !known(operation.retries.attempts)
+      ask: Does {operation.name} limit its retries to {names(operation.calls)}, and back off between them?
+      otherwise: Retries multiply the load on a dependency that is already failing.
+    - id: errors-rehearsed
+      for: operation
+      when: size(operation.stores) > 0
+      rehearse: ten minutes in which {names(operation.stores)} {pick(operation.stores, 'rejects', 'reject')} every {operation.name} request
+      otherwise: Retries can multiply the load, and delay the recovery.
   otherwise: No operation calls a dependency.
   sources: [{cite: awsjit}, {cite: bronson21}, {cite: sre16, at: ch. 22}]
   examples:
@@ -852,6 +1127,13 @@
       open: The spec lists none of your own services, so it does not say how the system sheds load after a disturbance.
       expects: "{system.name} returns to normal by itself once the trigger is gone."
       verify: At peak load, stall the store for a minute. Confirm that the backlog and the retries drain without intervention.
+  depends_on_load: true
+  claims:
+    - id: spike-rehearsed
+      for: service
+      when: service.is_own
+      rehearse: the recovery of {service.name} after five minutes at twice its peak load
+      otherwise: Retries and backlogs can keep it overloaded after the spike has ended.
   otherwise: The spec has no services that you operate.
   sources: [{cite: bronson21}, {cite: huang22}]
   examples:
@@ -897,6 +1179,29 @@
       verify: >-
         At peak load, disconnect the {operation.name} clients from the service for one minute, then reconnect them. Load
         must stay within the service's capacity for the first ten seconds, and no later waves may follow.
+  depends_on_load: true
+  claims:
+    - id: invalidation
+      title: Stale cache
+      for: store
+      settles: [cache_clearing, invalidation]
+      when:
+        - store.role == 'cache' && store.data.exists(d, size(d.writers) > 0)
+        - "!known(store.cache.invalidation) && !known(store.cache.ttl)"
+      ask: Does every change to {names(store.data)} invalidate its entry in {store.name}?
+      otherwise: Readers get the old value until the entry expires.
+      severity: medium
+      key: .cache.invalidation
+      example: before-ack (by the writer) or stream (from the log)
+      if_no: ttl
+    - id: coalesced-misses
+      for: store
+      when: store.role == 'cache' && !known(store.cache.coalesces_misses)
+      ask: Does {store.name} combine concurrent misses on one key into a single read from the source?
+      otherwise: When a popular entry expires, all of its readers hit the source together.
+      key: .cache.coalesces_misses
+      if_yes: "true"
+      if_no: "false"
   otherwise: The spec has no caches or retries. Review timers, reconnects and scheduled jobs manually.
   sources: [{cite: zkdoc}, {cite: awsjit}]
   examples:
@@ -976,6 +1281,22 @@
       open: The spec lists none of your own services, so it does not say what limits or sheds load (`services`).
       expects: "{system.name} rejects excess requests quickly, and keeps serving the rest."
       verify: Send twice the peak load. Confirm that successful throughput stays level, and that rejections are fast.
+  depends_on_load: true
+  claims:
+    - id: load-tested
+      for: store
+      settles: [load_tests]
+      ask: Does {store.name} handle its stated load and data size, in production or in a load test?
+      otherwise: Requests queue up, and latency and availability targets are missed.
+      key: .tested_load
+      example: "{writes: 20k/s, reads: 50k/s, size: 3TB}"
+    - id: load-shedding
+      for: service
+      when:
+        - service.is_own && !known(service.queue.bound) && !service.sheds_load
+        - service.operations.exists(o, size(o.consumes) == 0 && !known(o.every))
+      ask: Does {service.name} reject the requests beyond its capacity, instead of queueing them without a limit?
+      otherwise: Under overload every request times out, and none succeeds.
   otherwise: The spec has no services that you operate.
   sources: [{cite: dagor18}, {cite: sre16, at: ch. 21}]
   examples:
@@ -1079,6 +1400,12 @@
       expects: No single zone outage stops {service.name}.
       verify: At peak load, stop all {service.name} instances in one zone. The others must handle the load.
     - *unplaced-store
+  claims:
+    - id: zone-outage-rehearsed
+      for: store
+      when: store.zone_count > 1 && store.role != 'cache'
+      rehearse: an outage of {store.zones[0]}, with the {store.name} nodes and everything else in it
+      otherwise: A dependency in that zone can stop the others, or they can lack the capacity for peak load.
   otherwise: The spec has no services that you operate, and no stores other than caches.
   sources: [{cite: awscell}, {cite: awsstatic}]
   examples:
@@ -1146,6 +1473,18 @@
       verify: >-
         Deliberately ship a faulty release, then a faulty configuration. Record how far each spreads, what stops it, and
         how many minutes it takes to remove.
+  claims:
+    - id: staged-rollout
+      for: system
+      when: size(system.changes) == 0
+      ask: Does each release and configuration change reach a few instances first, with a way to roll it back?
+      otherwise: One bad change takes down every instance.
+      severity: medium
+    - id: migration-timeout
+      for: store
+      when: store.kind == 'sql' && size(store.writers) > 0
+      ask: Do schema migrations on {store.name} give up if they cannot get their lock within seconds?
+      otherwise: A migration that waits for a lock blocks every later query on that table.
   otherwise: There are no changes.
   sources: [{cite: sre16, at: ch. 1}, {cite: gunawi16}]
   examples:
@@ -1222,6 +1561,25 @@
         Have an engineer who did not set up the backups restore {store.name} into a fresh account, to its state ten
         minutes ago, using only the runbook and the backups. Time the restore, compare {names(store.data)} with the
         source, and start everything that uses {store.name} against the restored data.
+  claims:
+    - id: backed-up
+      for: store
+      settles: [backups]
+      ask: Does {store.name} have a backup that a mistaken delete cannot reach?
+      otherwise: Replication copies the delete, and the data is gone.
+      key: .backups.taken
+      if_yes: "true"
+      if_no: "false"
+    - id: restore-tested
+      for: store
+      settles: [restore_tests]
+      when: store.role == 'source-of-truth' && size(store.data) > 0 && !known(store.backups.restore_tested)
+      ask: Does the team restore a backup of {store.name} at least once a year, as a test?
+      otherwise: After a mistaken delete, the backup can turn out to be missing or unusable.
+      severity: high
+      key: .backups.restore_tested
+      if_yes: "true"
+      if_no: "false"
   otherwise: The spec has no source of truth.
   sources: [{cite: sre16, at: ch. 26}]
   examples:
@@ -1264,6 +1622,17 @@
         Send {names(operation.consumes.map(c, c.event))} with a payload that {operation.name} cannot process: first
         once, then in 1% of messages. Count the attempts, check for the alert, and measure the delay for the valid
         messages behind it. Replay the failed messages after a fix.
+  claims:
+    - id: dead-letters
+      for: operation
+      settles: [dead_letters, dead_letter]
+      when: operation.consumes.exists(c, !known(c.dead_letter))
+      ask: Does {operation.name} move a message that keeps failing to a dead-letter queue?
+      otherwise: One bad message blocks those behind it, or is dropped unnoticed.
+      severity: medium
+      key: ".consumes.{operation.consumes.map(c, c.event)}.dead_letter"
+      if_yes: "true"
+      if_no: "false"
   otherwise: No operation consumes messages.
   sources: [{cite: ps-dead}]
   examples:
@@ -1317,6 +1686,12 @@
             if you had been paged at night. Measure the time until writes succeed, and list the missing data. The
             setting must be restored once the new replicas have caught up.
     - *unplaced-store
+  claims:
+    - id: quorum-recovery-rehearsed
+      for: store
+      when: store.is_consensus && store.voters > 1
+      rehearse: the recovery of {store.name} after a majority of its voters is destroyed
+      otherwise: The store stays unavailable while the team works out the procedure.
   otherwise: No replicated store in the spec uses consensus or synchronous replication, other than blob stores.
   sources: [{cite: etcd}]
   examples:
@@ -1349,6 +1724,13 @@
         In a test environment for {system.name}, set one client's clock forward 31 days and see which certificates it
         rejects. Deliberately expire one certificate, fill one disk to 80%, and exhaust one quota. Each alert must reach
         an operator before there is any impact, and renewal must not require a restart.
+  claims:
+    - id: expiry-alerts
+      for: system
+      when: "true"
+      ask: Does an alert fire before each certificate or credential expires, and before each disk or quota is full?
+      otherwise: All instances fail at the same moment, and redundancy does not help.
+      severity: medium
   otherwise: Nothing expires or runs out.
   sources: [{cite: sre16, at: ch. 6}]
   examples:
@@ -1402,6 +1784,12 @@
             On one {store.name} node, overwrite one block of the data file and one block of the log. Restart the node
             and read the data through it: it must report or repair the corruption, not serve it. Then fill its disk: an
             alert must fire first, and writes must stop cleanly.
+  claims:
+    - id: full-disk-rehearsed
+      for: store
+      when: store.role != 'cache' && !store.in_process && !store.is_service
+      rehearse: a full or corrupt disk on one {store.name} node
+      otherwise: The node can serve corrupt data, or copy it to healthy replicas.
   otherwise: The spec has no store that must be durable.
   sources: [{cite: protaware18}]
   examples:
@@ -1485,6 +1873,54 @@
             At peak load, have clients number each write and log it when it is acknowledged. Destroy the {store.name}
             leader, or the node that receives the most writes. Then count the missing numbers: the count must not exceed
             the agreed limit.
+  claims:
+    - id: guarded-write
+      for: operation
+      settles: [guarded_writes, guard]
+      ask: >-
+        Does {operation.name} lock what it reads, or make its write to {names(operation.writes)} conditional on that
+        data being unchanged?
+      otherwise: One of two concurrent requests overwrites the other.
+      key: .guard
+      example: row-lock, version or compare-and-set
+      if_no: none
+    - id: serializable
+      for: operation
+      settles: [isolation]
+      ask: Does {operation.name} run at the serializable isolation level, and retry when it is aborted?
+      otherwise: Two concurrent requests can both pass a check that only one should pass.
+    - id: lock-held
+      for: operation
+      settles: [holds]
+      ask: Does {operation.name} hold the same lock as the other writers of {names(operation.writes)}?
+      otherwise: It can overwrite a concurrent change.
+    - id: own-writes
+      for: operation
+      settles: [own_writes, session_by]
+      ask: Does {operation.name} read from the leader, or wait until its replica has the user's last write?
+      otherwise: Users do not see their own changes.
+      key: .session_by
+      example: leader or position
+      if_no: none
+    - id: ordered-delivery
+      for: operation
+      settles: [ordering]
+      ask: Does {operation.name} process the messages for one key in order, and one at a time?
+      otherwise: An older message can overwrite a newer one.
+      if_no: none
+    - id: tombstones
+      for: data
+      settles: [tombstones]
+      ask: Does {data.name} keep a tombstone for each delete until every replica has seen it?
+      otherwise: A merge brings a deleted element back.
+      key: .tombstones
+      example: forever
+      if_no: none
+    - id: lost-writes-measured
+      for: store
+      when: store.role != 'cache' && size(store.writers) > 0
+      rehearse: the destruction of one {store.name} node under load, with a count of the writes that were lost
+      otherwise: A failover can lose more acknowledged writes than their owner has accepted.
   otherwise: No operation writes to a store that must be durable.
   sources: [{cite: jepsen}, {cite: sre16, at: ch. 26}]
   examples:
@@ -1555,6 +1991,19 @@
             Freeze the disk of one {store.name} node (the leader, if there is one) with fsfreeze or dmsetup suspend. Its
             network stays up, so heartbeats may continue. Writes must succeed again within the RTO.
     - *unplaced-store
+  claims:
+    - id: missed-run-alert
+      title: Missed scheduled run
+      for: operation
+      when: known(operation.every)
+      ask: Does an alert fire if {operation.name} does not run, or does not finish?
+      otherwise: A job that stops raises no error, so its work piles up unnoticed.
+      severity: medium
+    - id: deep-health-check
+      for: service
+      when: service.is_own && !known(service.health_check.depth)
+      ask: Does monitoring detect an instance of {service.name} that fails requests while its process is alive?
+      otherwise: The instance keeps receiving its share of the traffic.
   otherwise: The spec has no services that you operate, and no replicated stores other than caches.
   sources: [{cite: huang17}, {cite: gunawi18}]
   examples:
@@ -1618,6 +2067,12 @@
       open: The spec lists none of your own services, so it does not say what the system needs in order to start or to recover.
       expects: "{system.name} keeps serving while deployment, discovery or configuration is unavailable."
       verify: Block access to the control plane for an hour. Confirm that requests succeed, and that a failover still works.
+  claims:
+    - id: control-plane-rehearsed
+      for: service
+      when: service.is_own
+      rehearse: an hour in which {service.name} cannot reach its scheduler, registry or configuration store
+      otherwise: Running instances can stop, or none can start when they are needed most.
   otherwise: The spec has no services that you operate.
   sources: [{cite: awsstatic}]
   examples:
@@ -1647,6 +2102,13 @@
       verify: >-
         In a test environment, send a fifth of the {store.name} load to a single key. The p99 latency of all other keys
         must stay within budget, and the alert must identify the key.
+  depends_on_load: true
+  claims:
+    - id: hot-key-rehearsed
+      for: store
+      when: size(store.writers) > 0
+      rehearse: a fifth of the {store.name} load on a single key
+      otherwise: One row or shard saturates, although the store has spare capacity.
   otherwise: The spec declares no sharded store, and no operation writes to a store.
   sources: [{cite: ddb22}]
   examples:

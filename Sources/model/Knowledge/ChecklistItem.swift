@@ -24,11 +24,17 @@ public final class ChecklistItem: Sendable {
   /// Example specs with their expected answers.
   public let examples: [ChecklistExample]
   public let location: SourceLocation
+  /// The questions about named parts, in order of preference.
+  package let claims: [ChecklistClaim]
+  /// Whether every walk through the checklist covers this failure.
+  package let isAlwaysCovered: Bool
+  /// Whether a much higher load makes an answer stale.
+  package let dependsOnLoad: Bool
 
   init(
     id: String, title: String, asks: String, rules: [String], categories: [String],
     looksAt: [ChecklistCheck], otherwise: String, sources: [Source], examples: [ChecklistExample],
-    location: SourceLocation
+    location: SourceLocation, claims: [ChecklistClaim], isAlwaysCovered: Bool, dependsOnLoad: Bool
   ) {
     self.id = id
     self.title = title
@@ -40,6 +46,9 @@ public final class ChecklistItem: Sendable {
     self.sources = sources
     self.examples = examples
     self.location = location
+    (self.claims, self.isAlwaysCovered, self.dependsOnLoad) = (
+      claims, isAlwaysCovered, dependsOnLoad
+    )
   }
 
   /// Whether a finding of this rule contradicts a positive answer.
@@ -62,6 +71,9 @@ public struct ChecklistCheck: Sendable {
   public let when: Program?
   /// The possible answers. The first entry whose condition holds is used.
   public let answers: [ChecklistEvidence]
+  /// The answer that replaces one of `answers` if the provider handles the failure. Its facts are not
+  /// recorded, so that it does not change the fingerprint of a saved answer.
+  package let byProvider: ChecklistEvidence?
   /// The part of the question that no spec field can answer; `nil` if the fields are sufficient.
   public let open: TextTemplate?
   /// The expected answer for the subject.

@@ -8,7 +8,7 @@ extension EntryReader {
       node, of: "a checklist item",
       known: [
         "id", "title", "asks", "rules", "categories", "looks_at", "otherwise", "sources",
-        "examples",
+        "examples", "claims", "always_covered", "depends_on_load",
       ],
       required: ["id", "title", "asks", "looks_at", "otherwise", "sources", "examples"])
     guard let id = identifier(fields["id"]) else { return nil }
@@ -35,13 +35,50 @@ extension EntryReader {
       id: id, title: title, asks: asks, rules: rules.map(\.key), categories: categories.map(\.key),
       looksAt: looks,
       otherwise: otherwise, sources: sources(fields["sources"]), examples: examples,
-      location: location(node))
+      location: location(node), claims: list(fields["claims"], "claims").compactMap(checklistClaim),
+      isAlwaysCovered: isTrue(fields["always_covered"]),
+      dependsOnLoad: isTrue(fields["depends_on_load"]))
+  }
+
+  private func isTrue(_ node: YAMLNode?) -> Bool {
+    guard let node, let value = text(node, "true or false") else { return false }
+    if !["true", "false"].contains(value) { fail("expected true or false", at: node) }
+    return value == "true"
+  }
+
+  private func checklistClaim(_ node: YAMLNode) -> ChecklistClaim? {
+    let fields = fields(
+      node, of: "a claim",
+      known: [
+        "id", "title", "for", "let", "when", "unless", "settles", "ask", "rehearse", "otherwise",
+        "severity", "key", "if_yes", "if_no", "example",
+      ], required: ["id", "for", "otherwise"])
+    if (fields["ask"] == nil) == (fields["rehearse"] == nil) {
+      fail("a claim needs either 'ask' or 'rehearse'", at: node)
+    }
+    guard let id = identifier(fields["id"]),
+      let subject = word(fields["for"], "subject", as: SubjectKind.self)
+    else { return nil }
+    let environment = bindingNames(fields["let"], in: scope(.findings, subject))
+    guard let question = template(fields["ask"] ?? fields["rehearse"], in: environment),
+      let otherwise = template(fields["otherwise"], in: environment)
+    else { return nil }
+    return ChecklistClaim(
+      id: id, title: text(fields["title"], "title"), subject: subject,
+      when: condition(fields["when"], unless: fields["unless"], in: environment),
+      settles: texts(fields["settles"], "settles").compactMap { text($0, "an id") },
+      text: question, isRehearsal: fields["ask"] == nil, otherwise: otherwise,
+      severity: word(fields["severity"], "severity", as: Severity.self) ?? .low,
+      key: template(fields["key"], in: environment), ifYes: text(fields["if_yes"], "a value"),
+      ifNo: text(fields["if_no"], "a value"), example: text(fields["example"], "a value"))
   }
 
   private func checklistCheck(_ node: YAMLNode) -> ChecklistCheck? {
     let fields = fields(
       node, of: "an entry of 'looks_at'",
-      known: ["for", "let", "when", "unless", "answers", "open", "expects", "verify"],
+      known: [
+        "for", "let", "when", "unless", "answers", "by_provider", "open", "expects", "verify",
+      ],
       required: ["for", "answers", "expects", "verify"])
     guard let subject = word(fields["for"], "subject", as: SubjectKind.self) else { return nil }
     let environment = bindingNames(fields["let"], in: scope(.findings, subject))
@@ -54,6 +91,7 @@ extension EntryReader {
     else { return nil }
     return ChecklistCheck(
       subject: subject, when: when, answers: answers,
+      byProvider: fields["by_provider"].flatMap { checklistEvidence($0, in: environment) },
       open: template(fields["open"], in: environment), expects: expects, verify: verify)
   }
 
