@@ -199,8 +199,8 @@ package final class VerificationReport: Sendable {
   }
 
   /// The spec lines that would rule out a presumed violation.
-  package func settlingLines(of violation: PropertyViolation) -> [String] {
-    checker.settlingProtections(violation.witness).map { checker.design.declaration(of: $0).text }
+  package func settlingEdits(of violation: PropertyViolation) -> [SpecEdit] {
+    checker.settlingProtections(violation.witness).map(checker.design.declaration)
   }
 
   package func explain(_ violation: PropertyViolation) -> Explanation {
@@ -209,7 +209,7 @@ package final class VerificationReport: Sendable {
     return Explanation(
       message: Narrator.message(of: violation, in: design),
       trace: Narrator.trace(of: witness, in: design),
-      settledBy: checker.settlingProtections(witness).map(design.declaration),
+      settledBy: settlingEdits(of: violation),
       assumptions: witness.assumptions(in: design))
   }
 }

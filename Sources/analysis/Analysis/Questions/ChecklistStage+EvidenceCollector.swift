@@ -64,11 +64,14 @@ extension ChecklistStage {
     private var withFinding: Set<Key> = []
     private var premises: [Premise] = []
     private var premisesSeen: Set<FactReference> = []
+    private var deciding: Set<FactReference> = []
     private var findings: [FactValue] = []
+    var restsOnProvider = false
 
     mutating func add(_ subject: Subject, _ look: Int) { order.append((subject, look)) }
 
-    mutating func note(_ new: [Premise]) {
+    mutating func note(_ new: [Premise], isDeciding: Bool = false) {
+      if isDeciding { deciding.formUnion(new.map(\.fact)) }
       for premise in new where premisesSeen.insert(premise.fact).inserted {
         premises.append(premise)
       }
@@ -145,11 +148,26 @@ extension ChecklistStage {
         return PreparedEvidence(
           answer: group.answer, text: first.text, subjects: of.map(\.subject.name),
           location: first.location, rule: group.finding?.rule,
-          isAccepted: group.finding?.isAccepted ?? false)
+          isAccepted: group.finding?.isAccepted ?? false,
+          findings: group.finding.map { finding in
+            of.map { "\(finding.rule.id)@\($0.subject.path)" }
+          } ?? [])
       }
       let ranks = all.map { Self.rank($0.answer) }
       return all.indices.sorted { ranks[$0] != ranks[$1] ? ranks[$0] < ranks[$1] : $0 < $1 }
         .map { all[$0] }
+    }
+
+    /// The findings, and the facts that decided a subject's answer. Lists and estimates are omitted,
+    /// because any new operation changes them.
+    func decidingFacts(_ facts: FactBase) -> [FactValue] {
+      premises.filter { deciding.contains($0.fact) }.compactMap { premise in
+        switch premise.value {
+        case .record, .list, .double: nil
+        default:
+          FactValue(path: facts.path(of: premise.fact), value: ValueText.plain(premise.value))
+        }
+      } + findings
     }
 
     /// The facts and findings that were used, sorted by path.

@@ -10,6 +10,9 @@ import Knowledge
 /// worst evidence. An unknown fact never leads to `yes` or `not applicable`.
 struct ChecklistStage {
   let analysis: Analysis
+  private let profiles: SubjectProfiles
+
+  init(analysis: Analysis) { (self.analysis, profiles) = (analysis, SubjectProfiles(analysis)) }
 
   private var facts: FactBase { analysis.facts }
 
@@ -28,7 +31,16 @@ struct ChecklistStage {
     return PreparedItem(
       item: item, answer: answer, evidence: evidence,
       unsaid: unspecifiedFacts(item, collected), exercises: exercises(item, collected),
-      basis: collected.basis(facts), facts: facts)
+      basis: collected.basis(facts), dependencies: dependencies(item, collected),
+      restsOnProvider: collected.restsOnProvider, facts: facts)
+  }
+
+  private func dependencies(_ item: ChecklistItem, _ collected: EvidenceCollector) -> [FactValue] {
+    let parts = collected.order.map(\.subject).filter { !SubjectProfiles.isPlainRead($0) }
+    let all = parts.flatMap { profiles.dependencies(of: $0, withLoad: item.dependsOnLoad) }
+    return (all + collected.decidingFacts(facts)).groups(by: \.path).map { $0[0] }.sorted {
+      $0.path < $1.path
+    }
   }
 
   // MARK: Subjects
@@ -63,15 +75,18 @@ struct ChecklistStage {
     var mayBeNo = false
     for (index, evidence) in check.answers.enumerated() {
       let (value, premises) = evidence.when.trace(bindings)
-      collected.note(premises)
+      collected.note(premises, isDeciding: !SubjectProfiles.isPlainRead(subject))
       if let facts = value.unknownFacts {
         unknown = unknown.merging(facts)
         if evidence.answer == .no { mayBeNo = true }
       }
       guard value.isTrue, evidence.answer != .yes || !mayBeNo else { continue }
+      let provided = check.byProvider.flatMap { $0.when.evaluate(bindings).isTrue ? $0 : nil }
+      let evidence = provided ?? evidence
+      if provided != nil { collected.restsOnProvider = true }
       let span = evidence.points.lazy.compactMap { facts.statedSpan(of: $0, subject) }.first
       collected.add(
-        evidence.answer, from: .evidence(look: position, index), of: subject,
+        evidence.answer, from: .evidence(look: position, provided == nil ? index : -1), of: subject,
         facts.bind(evidence.says, subject),
         at: SourceLocation(file: facts.file, span: span ?? subject.span))
       return

@@ -13,8 +13,13 @@ public struct PreparedItem: Sendable {
   /// The expected answer and a way to verify it, for each kind of subject involved. Each entry
   /// refers to the subject of that kind with the worst result.
   public let exercises: [PreparedExercise]
-  /// Every fact that the answer depends on, sorted by path. Source locations are not included.
+  /// Every fact that was read to derive the answer, sorted by path. Source locations are not included.
   public let basis: [FactValue]
+  /// The facts on which a team's answer relies, sorted by path. Unlike `basis`, they include products
+  /// and loads, and nothing about operations that only read.
+  package let dependencies: [FactValue]
+  /// Whether some evidence is the provider's promise, which the team must still confirm.
+  package let restsOnProvider: Bool
   let facts: FactBase
 
   /// Whether the item applies to no part of the system.
@@ -35,6 +40,8 @@ public struct PreparedEvidence: Sendable {
   public let rule: FindingRule?
   /// Whether the finding is an accepted risk.
   public let isAccepted: Bool
+  /// The fingerprints of the findings, if the evidence comes from a rule.
+  package let findings: [String]
 }
 
 /// A fact that the spec omits or has no field for.

@@ -47,7 +47,7 @@ struct ModelChecks: Sendable {
     if violation.basis == .stated {
       conclusion = .notMet(
         report.clause(for: violation), fix: "Run `dsdesign verify` for the trace and its fix.")
-    } else if let line = report.settlingLines(of: violation).first {
+    } else if let line = report.settlingEdits(of: violation).first?.text {
       conclusion = .notShown(
         "it holds only with a safeguard that the spec does not mention, such as \(code(line))")
     } else {
