@@ -34,16 +34,17 @@ package struct AnswersFile: Sendable {
     return description + ".checklist.yaml"
   }
 
-  /// The contents of the file after applying a change.
+  /// The contents of the file after applying changes.
   ///
   /// - Parameters:
-  ///   - change: The change to apply.
+  ///   - changes: The changes to apply, in order.
   ///   - name: The file name, for diagnostics and for a new file.
   /// - Throws: If the change cannot be applied without losing existing content.
-  package func text(after change: AnswerChange, name: String) throws(YAMLEdit.EditFailure) -> String
+  package func text(after changes: [AnswerChange], name: String) throws(YAMLEdit.EditFailure)
+    -> String
   {
     var edit = try YAMLEdit(file ?? Self.empty(name))
-    for (path, value) in change.edits(of: answers[change.item]) {
+    for (path, value) in changes.flatMap(\.edits) {
       var node: YAMLNode? = edit.root
       let written = path.map { key in
         defer { node = node?.value(spelled: key) }
@@ -61,7 +62,7 @@ package struct AnswersFile: Sendable {
         [
           "Answers to the failure-resilience checklist, maintained by 'dsdesign checklist'.",
           "You can edit this file: comments and unknown keys are preserved. dsdesign writes the",
-          "'rests_on' section, which records the facts at the time of each answer.",
+          "'relies_on' section, which records the facts at the time of each answer.",
         ], [.init(versionKey, .text("1")), .init("answers", .map([]))]))
   }
 }
@@ -70,6 +71,8 @@ package struct AnswersFile: Sendable {
 package enum AnswerChange: Hashable, Sendable {
   /// Sets the answer, with its date and the facts that it is based on.
   case answer(item: String, ChecklistAnswer, on: CalendarDate?, AnswerBasis)
+  /// Sets what was asked.
+  case question(item: String, AskedQuestion)
   /// Sets the note. For `note`, `owner` and `due`, a `nil` value removes the field.
   case note(item: String, String?)
   case owner(item: String, String?)
@@ -81,7 +84,7 @@ package enum AnswerChange: Hashable, Sendable {
   package var item: String {
     switch self {
     case .answer(let item, _, _, _), .note(let item, _), .owner(let item, _), .due(let item, _),
-      .clearAnswer(let item):
+      .clearAnswer(let item), .question(let item, _):
       item
     }
   }
@@ -94,6 +97,7 @@ package enum AnswerChange: Hashable, Sendable {
       given.answer = answer
       given.answered = day
       given.basis = basis
+    case .question(_, let asked): given.asked = asked
     case .note(_, let note): given.note = note
     case .owner(_, let owner): given.owner = owner
     case .due(_, let due): given.due = due
@@ -106,7 +110,7 @@ package enum AnswerChange: Hashable, Sendable {
   }
 
   /// The paths to edit in the file, with their new values.
-  func edits(of given: GivenAnswer?) -> [(path: [String], value: YAMLValue?)] {
+  var edits: [(path: [String], value: YAMLValue?)] {
     let entry = ["answers", item]
     func text(_ text: String?) -> YAMLValue? { text.map { .text($0) } }
     switch self {
@@ -114,7 +118,15 @@ package enum AnswerChange: Hashable, Sendable {
       return [
         (entry + ["answer"], .text(answer.rawValue)),
         (entry + ["answered"], text(day?.description)),
-        (["rests_on", item], basis.yaml),
+        (["rests_on", item], nil), (["relies_on", item], nil), ([basis.section, item], basis.yaml),
+      ]
+    case .question(_, let asked):
+      return [
+        (entry + ["question"], .text(asked.text)), (entry + ["item"], text(asked.item)),
+        (
+          entry + ["findings"],
+          asked.findings.isEmpty ? nil : .list(asked.findings.map { .text($0) })
+        ),
       ]
     case .note(_, let note): return [(entry + ["note"], text(note))]
     case .owner(_, let owner): return [(entry + ["owner"], text(owner))]
@@ -122,15 +134,21 @@ package enum AnswerChange: Hashable, Sendable {
     case .clearAnswer:
       return [
         (entry + ["answer"], nil), (entry + ["answered"], nil), (["rests_on", item], nil),
+        (["relies_on", item], nil),
       ]
     }
   }
 }
 
 extension AnswerBasis {
+  fileprivate var section: String {
+    if case .dependencies = self { "relies_on" } else { "rests_on" }
+  }
+
   fileprivate var yaml: YAMLValue {
     switch self {
-    case .facts(let facts): .map(facts.map { .init($0.path, .text($0.value)) })
+    case .facts(let facts), .dependencies(let facts):
+      .map(facts.map { .init($0.path, .text($0.value)) })
     case .fingerprint(let text): .text(text)
     }
   }

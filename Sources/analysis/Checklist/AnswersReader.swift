@@ -27,8 +27,10 @@ private struct AnswersReader {
   let items: [String]
   var diagnostics: [Diagnostic] = []
 
-  private static let rootKeys = [AnswersFile.versionKey, "answers", "rests_on"]
-  private static let entryKeys = ["answer", "note", "owner", "due", "answered"]
+  private static let rootKeys = [AnswersFile.versionKey, "answers", "rests_on", "relies_on"]
+  private static let entryKeys = [
+    "answer", "note", "owner", "due", "answered", "question", "item", "findings",
+  ]
 
   mutating func answers(_ root: YAMLNode) -> [String: GivenAnswer] {
     guard let pairs = root.pairs else {
@@ -56,13 +58,20 @@ private struct AnswersReader {
       let id = name(pair, isItem: false)
       if answers[id]?.answer != nil { answers[id]?.basis = basis(pair.value) }
     }
+    for pair in map(root.value(spelled: "relies_on"), "'relies_on'") {
+      let id = name(pair, isItem: false)
+      guard answers[id]?.answer != nil, case .facts(let facts)? = basis(pair.value) else {
+        continue
+      }
+      answers[id]?.basis = .dependencies(facts)
+    }
     return answers
   }
 
   private mutating func name(_ pair: YAMLPair, isItem: Bool) -> String {
     let written = pair.key.scalarText ?? ""
     let id = SpecFormat.key(written, among: items) ?? written
-    if isItem, !items.contains(id) {
+    if isItem, !items.contains(id), !ChecklistQuestion.isID(id) {
       report(
         .warning, "the checklist has no item '\(id)'; the answer is kept but ignored",
         at: pair.key, help: Spelling.nearest(to: id, among: items).map { "did you mean '\($0)'?" })
@@ -71,19 +80,26 @@ private struct AnswersReader {
   }
 
   private mutating func entry(_ node: YAMLNode, of id: String) -> GivenAnswer {
-    var given = GivenAnswer()
+    var (given, asked) = (GivenAnswer(), AskedQuestion())
+    // An item has no question, so in its entry these keys are the user's own.
+    let keys = ChecklistQuestion.isID(id) ? Self.entryKeys : Self.entryKeys.dropLast(3)
     let pairs = map(node, "the answer to '\(id)'")
-    warnAboutTypos(pairs, known: Self.entryKeys)
+    warnAboutTypos(pairs, known: keys)
     for pair in pairs {
-      switch SpecFormat.key(pair.key.scalarText ?? "", among: Self.entryKeys) {
+      switch SpecFormat.key(pair.key.scalarText ?? "", among: keys) {
       case "answer": given.answer = answer(pair.value)
       case "note": given.note = text(pair.value, "a note")
       case "owner": given.owner = text(pair.value, "an owner")
       case "due": given.due = date(pair.value)
       case "answered": given.answered = date(pair.value)
+      case "question": asked.text = text(pair.value, "a question") ?? ""
+      case "item": asked.item = text(pair.value, "an item")
+      case "findings":
+        asked.findings = (pair.value.items ?? [pair.value]).compactMap { text($0, "a finding") }
       default: break
       }
     }
+    if asked != AskedQuestion() { given.asked = asked }
     return given
   }
 

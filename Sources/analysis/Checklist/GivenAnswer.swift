@@ -15,13 +15,30 @@ package struct GivenAnswer: Hashable, Sendable {
   package var answered: CalendarDate?
   /// The facts at the time of the answer; `nil` if the answer was added to the file manually.
   package var basis: AnswerBasis?
+  /// The question as it was asked; `nil` for an item.
+  package var asked: AskedQuestion?
 
   package init() {}
 }
 
+/// What is saved of a question, so that its answer still has a meaning once the spec answers it.
+package struct AskedQuestion: Hashable, Sendable {
+  /// The question, with its names in backticks.
+  package var text = ""
+  package var item: String?
+  /// The fingerprints of the findings that depend on the answer.
+  package var findings: [String] = []
+
+  package init(text: String = "", item: String? = nil, findings: [String] = []) {
+    (self.text, self.item, self.findings) = (text, item, findings)
+  }
+}
+
 /// A snapshot of the facts that an answer is based on.
 package enum AnswerBasis: Hashable, Sendable {
-  /// Every fact, sorted by path.
+  /// The facts on which the answer relies. The other cases are read from older files.
+  case dependencies([FactValue])
+  /// Every fact that was read, sorted by path.
   case facts([FactValue])
   /// The number of facts and a hash of their paths and values, used when there are too many facts
   /// to list.
@@ -30,8 +47,19 @@ package enum AnswerBasis: Hashable, Sendable {
   /// The maximum number of facts to list for one item.
   static let limit = 120
 
-  package init(_ facts: [FactValue]) {
-    self = facts.count <= Self.limit ? .facts(facts) : .fingerprint(Self.fingerprint(facts))
+  /// An answer holds until its load grows by this factor.
+  private static let loadFactor = 10.0
+  private static let summaryPath = "facts"
+
+  package init(_ dependencies: [FactValue]) {
+    self = .dependencies(
+      dependencies.count <= Self.limit ? dependencies : Self.condensed(dependencies))
+  }
+
+  /// Replaces the facts by their fingerprint. Loads stay apart, because they may change a little.
+  private static func condensed(_ facts: [FactValue]) -> [FactValue] {
+    [FactValue(path: summaryPath, value: fingerprint(facts.filter { $0.load == nil }))]
+      + facts.filter { $0.load != nil }.prefix(limit)
   }
 
   /// Returns a summary such as `1204 facts, fingerprint 9f3a…`. The same facts produce the same
@@ -55,15 +83,31 @@ package enum AnswerBasis: Hashable, Sendable {
     case .fingerprint(let text):
       return text == Self.fingerprint(now)
         ? [] : [FactChange(path: nil, before: text, now: Self.fingerprint(now))]
-    case .facts(let before):
-      let old = Dictionary(
-        before.map { ($0.path, $0.value) }, uniquingKeysWith: { first, _ in first })
-      let new = Dictionary(now.map { ($0.path, $0.value) }, uniquingKeysWith: { first, _ in first })
-      return Set(old.keys).union(new.keys).sorted().compactMap { path in
-        Self.areSame(old[path], new[path])
-          ? nil : FactChange(path: path, before: old[path], now: new[path])
-      }
+    case .facts(let before): return Self.differences(before, now)
+    case .dependencies(let before):
+      let isCondensed = before.contains { $0.path == Self.summaryPath }
+      return Self.differences(before, isCondensed ? Self.condensed(now) : now).filter(
+        Self.isMaterial)
     }
+  }
+
+  private static func differences(_ before: [FactValue], _ now: [FactValue]) -> [FactChange] {
+    let old = Dictionary(before.map { ($0.path, $0.value) }) { first, _ in first }
+    let new = Dictionary(now.map { ($0.path, $0.value) }) { first, _ in first }
+    return Set(old.keys).union(new.keys).sorted().compactMap { path in
+      areSame(old[path], new[path])
+        ? nil : FactChange(path: path, before: old[path], now: new[path])
+    }
+  }
+
+  /// Whether a change is a new or removed value, a tenfold load, or a new part or finding.
+  private static func isMaterial(_ change: FactChange) -> Bool {
+    let facts = [change.before, change.now].compactMap { value in
+      value.map { FactValue(path: change.path ?? "", value: $0) }
+    }
+    guard facts.count == 2 else { return change.now == nil || facts[0].isElement }
+    guard let before = facts[0].load, let now = facts[1].load else { return true }
+    return before > 0 && now >= before * loadFactor
   }
 
   /// Compares values, allowing for YAML tools that rewrite `on` as `true` or `2.50` as `2.5`.

@@ -4,7 +4,7 @@ import SystemModel
 /// The state of an interactive pass through the checklist.
 ///
 /// This type performs no I/O. For each step, the caller gets the change from `change(for:)`, saves
-/// it, and then calls `take(_:saved:)`.
+/// it, and then calls `update(_:)` and `take(_:)`.
 package struct Walkthrough: Sendable {
   /// A user action on the current item.
   package enum Step: Hashable, Sendable {
@@ -32,25 +32,50 @@ package struct Walkthrough: Sendable {
   }
 
   package private(set) var state: ChecklistState
-  /// The index of the current item; `nil` when the pass is finished.
+  /// The IDs of the entries in the pass.
+  package private(set) var ids: [String]
+  /// The index of the current entry in `ids`; `nil` when the pass is finished.
   package private(set) var position: Int?
   /// Whether to include items whose answer is still valid.
   private let asksAll: Bool
+  private var followsQuestions = false
 
-  /// Starts at the given item, or at the first open one.
+  /// Starts a pass through the items, at the given one or at the first open one.
   ///
   /// - Parameters:
   ///   - item: The ID of the item to start at, even if it is not open.
   ///   - asksAll: Whether to include items that are already answered.
   package init(_ state: ChecklistState, from item: String? = nil, asksAll: Bool = false) {
-    self.state = state
-    self.asksAll = asksAll
+    (self.state, ids, self.asksAll) = (state, state.entries.map(\.id), asksAll)
     let first = item.flatMap { id in state.entries.firstIndex { $0.id == id } }
     position = first ?? next(after: -1)
   }
 
-  /// The current item, or `nil` if the walkthrough is finished.
-  package var current: ChecklistState.Entry? { position.map { state.entries[$0] } }
+  /// Starts a pass through the remaining questions.
+  ///
+  /// - Parameters:
+  ///   - item: The ID of an item, all of whose questions come first.
+  ///   - asksAll: Whether to include the questions that are optional or already answered.
+  package init(questionsOf state: ChecklistState, from item: String? = nil, asksAll: Bool = false) {
+    let all: [any ChecklistEntry] = state.questions + state.entries.filter { $0.given != nil }
+    let first = all.filter {
+      item != nil && (($0 as? QuestionEntry)?.question.item ?? $0.id) == item
+    }
+    let rest = (asksAll ? all : state.remaining).filter { entry in
+      !first.contains { $0.id == entry.id }
+    }
+    (self.state, ids, self.asksAll) = (state, (first + rest).map(\.id), true)
+    followsQuestions = true
+    position = next(after: -1)
+  }
+
+  /// The current entry, or `nil` if the walkthrough is finished.
+  package var current: (any ChecklistEntry)? { position.flatMap(entry) }
+
+  /// The entry at a position; `nil` if a change to the spec has removed it.
+  private func entry(at position: Int) -> (any ChecklistEntry)? {
+    state.all.first { $0.id == ids[position] }
+  }
 
   /// The change to save for a step; `nil` if there is none.
   package func change(for step: Step) -> AnswerChange? {
@@ -59,7 +84,7 @@ package struct Walkthrough: Sendable {
     switch step {
     case .answer(let answer):
       return .answer(
-        item: entry.id, answer, on: state.today, AnswerBasis(entry.prepared.basis))
+        item: entry.id, answer, on: state.today, AnswerBasis(entry.dependencies))
     case .note(let text): return .note(item: entry.id, trimmed(text))
     case .owner(let text): return .owner(item: entry.id, trimmed(text))
     case .due(let date): return .due(item: entry.id, date)
@@ -69,25 +94,26 @@ package struct Walkthrough: Sendable {
   }
 
   /// Takes a step after its change, if any, has been saved.
-  ///
-  /// - Parameter saved: All answers in the file after saving, which may include another user's
-  ///   edits.
-  package mutating func take(_ step: Step, saved: [String: GivenAnswer]? = nil) {
-    if let saved {
-      state = ChecklistState(state.entries.map(\.prepared), answers: saved, today: state.today)
-    }
+  package mutating func take(_ step: Step) {
     guard let position else { return }
     switch step {
     case .answer, .skip: self.position = next(after: position)
-    case .back: self.position = max(0, position - 1)
+    case .back:
+      self.position = ids.indices.last { $0 < position && entry(at: $0) != nil } ?? position
     case .note, .owner, .due, .clearAnswer: break
     }
   }
 
-  /// Makes an item the current one. If `position` is `nil`, the pass is finished.
+  /// Replaces the checklist, and stays on the current entry. Questions that it newly requires come last.
+  package mutating func update(_ state: ChecklistState) {
+    self.state = state
+    if followsQuestions { ids += state.remaining.map(\.id).filter { !ids.contains($0) } }
+  }
+
+  /// Makes an entry the current one. If `position` is `nil`, the pass is finished.
   package mutating func move(to position: Int?) { self.position = position }
 
   private func next(after position: Int) -> Int? {
-    state.entries.indices.first { $0 > position && (asksAll || state.entries[$0].isOpen) }
+    ids.indices.first { $0 > position && entry(at: $0).map { asksAll || $0.isOpen } == true }
   }
 }

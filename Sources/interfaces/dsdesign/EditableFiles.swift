@@ -70,7 +70,7 @@ enum EditableFiles {
   /// The extension keeps the copy out of a spec that is read from the same directory.
   ///
   /// - Returns: The path of the copy, or `nil` if none is needed.
-  private static func keep(_ path: String, unless isExpendable: ([UInt8]) -> Bool)
+  static func keep(_ path: String, unless isExpendable: ([UInt8]) -> Bool)
     throws(DiagnosticError)
     -> String?
   {

@@ -27,12 +27,15 @@ struct CommonOptions: ParsableArguments {
   ///
   /// - Parameter path: A file or a folder. If this is the default path, the spec listed in the
   ///   configuration is read instead, unless the default file exists and is not in that list.
-  func spec(_ path: String) throws(DiagnosticError) -> ([SourceFile], ProjectConfiguration) {
+  func spec(_ path: String, forUpdate: Bool = false) throws(DiagnosticError) -> (
+    [SourceFile], ProjectConfiguration
+  ) {
     let configuration = try ProjectConfiguration.nearest(to: path)
     let isDefault =
       path == Files.defaultSpecPath && (!Files.exists(path) || configuration.spec.contains(path))
     return (
-      try SpecFiles.read(isDefault ? [] : [path], configuration: configuration), configuration
+      try SpecFiles.read(
+        isDefault ? [] : [path], configuration: configuration, forUpdate: forUpdate), configuration
     )
   }
 

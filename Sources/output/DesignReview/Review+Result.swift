@@ -9,7 +9,9 @@ extension Review {
   ///
   /// - Parameter isForPage: Whether to emit placeholders for an HTML page.
   package init(_ result: ReportResult, checklist: Checklist? = nil, isForPage: Bool = false) {
-    let (content, charts, gaps) = (result.review.value, result.charts.value, checklist?.gaps ?? [])
+    let work = ChecklistWork(checklist?.gaps ?? [], in: result.plan.value.steps)
+    let result = work.joining(result)
+    let (content, charts) = (result.review.value, result.charts.value)
     var document = MarkdownReport(result, isForPage: isForPage)
     func view(isForReview: Bool) -> TemplateParts {
       document.isForReview = isForReview
@@ -25,7 +27,7 @@ extension Review {
     (file, counts) = (MarkdownText.code(result.system.sourceName), content.size)
     date = result.system.date.map { MarkdownText.inline($0) }
     summary =
-      SummarySection(result: result, gaps: gaps, unanswered: checklist?.unanswered ?? 0).summary
+      SummarySection(result: result, checklist: checklist, checklistWork: work).summary
     let stated = content.author
     author = stated.problem == nil && (stated.nonGoals + stated.rationale).isEmpty ? nil : stated
     options = result.options.map { Options($0, of: result) }
@@ -58,7 +60,7 @@ extension Review {
     benchmarks = result.evidence.markdown(isForPage: isForPage)
     (mainBenchmark, self.checklist) = (benchmarks, checklist)
     findings = FindingsSection(result: result, isForPage: isForPage).findings
-    plan = PlanSection(result: result, gaps: gaps).plan
+    plan = PlanSection(result: result, gaps: work.added).plan
     acceptedRisks = Self.risks(result.risks.value)
     signOff = SignOffSection(result: result, risks: acceptedRisks).rows
     let marks = [Self.banner, Self.overview].map { ($0, PageMarker.text($0)) }

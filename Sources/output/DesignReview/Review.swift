@@ -168,18 +168,33 @@ extension Review {
     package let answered: [Item]
     /// The number of items that the team has answered with no or partly, and that have no owner.
     package var unownedGaps = 0
-    /// The number of items that neither the team nor the spec answers, or whose answer is stale.
+    /// The number of questions that need an answer, including those whose answer is stale.
     package var unanswered = 0
-    /// The items that need work.
+    /// The number of answers that dismiss a failure, and that neither a note nor the spec supports.
+    package var withoutEvidence = 0
+    /// How many of those are "not applicable".
+    package var dismissedWithoutReason = 0
+    /// The answers that call for work.
     package var gaps: [Gap] = []
 
     package struct Gap: Sendable {
-      package let text: String
+      /// The question with its answer, what is to be done, and who does it by when.
+      package let answer, work, assignment: String
       /// Whether the gap has an owner and a due date that has not passed.
       package let isScheduled: Bool
+      /// The three parts as one paragraph.
+      package let text: String
+      /// The fingerprints of the findings, or the number of the step, that already call for the work.
+      package var findings: [String] = []
+      package var step: Int?
+      /// Whether the answer shows that the safeguard of those findings is missing.
+      package var confirmsFindings = false
 
-      package init(text: String, isScheduled: Bool) {
-        (self.text, self.isScheduled) = (text, isScheduled)
+      package init(answer: String, work: String, assignment: String, isScheduled: Bool) {
+        (self.answer, self.work, self.assignment, self.isScheduled) = (
+          answer, work, assignment, isScheduled
+        )
+        text = [answer, work, assignment].filter { !$0.isEmpty }.joined(separator: " ")
       }
     }
 

@@ -6,12 +6,13 @@ import SystemModel
 /// The half-page summary for decision makers.
 struct SummarySection {
   let result: ReportResult
-  let gaps: [Review.Checklist.Gap]
-  /// The number of checklist items without an answer.
-  let unanswered: Int
+  let checklist: Review.Checklist?
+  let checklistWork: ChecklistWork
 
   private static let riskLimit = 3
 
+  private var gaps: [Review.Checklist.Gap] { checklistWork.added }
+  private var unanswered: Int { checklist?.unanswered ?? 0 }
   private var content: ReviewContent { result.review.value }
   private var stepCount: Int { result.plan.value.steps.count }
 
@@ -29,8 +30,16 @@ struct SummarySection {
 
   /// The recommendation on approval, such as "Do not approve yet", followed by its reason.
   private var verdict: String {
-    let work = gaps.isEmpty ? "" : " The checklist adds \(Phrasing.count(gaps.count, "step"))."
-    return "**\(decision).** \(reason)\(work)"
+    let work =
+      gaps.first.map {
+        " The checklist adds \(Phrasing.count(gaps.count, "step")), starting with: \($0.answer)"
+      } ?? ""
+    let count = checklist?.withoutEvidence ?? 0
+    let unsupported =
+      count == 0
+      ? ""
+      : " \(Phrasing.count(count, "checklist answer")) \(count == 1 ? "has" : "have") no evidence."
+    return "**\(decision).** \(reason)\(work)\(unsupported)"
   }
 
   /// The reason for the verdict, which is normally the report's headline. If all compared options
@@ -70,16 +79,22 @@ struct SummarySection {
     let owners = unowned.first.map {
       "Name an owner for \(ShortID.list("R", unowned)) under `accepted_risks`, as in \(MarkdownText.code("{rule: \(risks[$0].id), subject: \(risks[$0].subject), owner: NAME}"))."
     }
-    let unscheduled = gaps.indices.filter { !gaps[$0].isScheduled }.map { stepCount + $0 }
+    let (all, unscheduled) = (checklistWork.steps(), checklistWork.steps { !$0.isScheduled })
     let work =
-      "Close the checklist's gaps (\(ShortID.steps(gaps.indices.map { stepCount + $0 })))."
+      "Close the checklist's gaps (\(ShortID.steps(all)))."
       + (unscheduled.isEmpty
         ? ""
-        : " Set an owner and a future date for \(unscheduled.count == gaps.count ? "each" : ShortID.steps(unscheduled)).")
+        : " Set an owner and a future date for \(unscheduled == all ? "each" : ShortID.steps(unscheduled)).")
+    let dismissed = checklist?.dismissedWithoutReason ?? 0
+    let reasons =
+      "Give a reason for the \(Phrasing.count(dismissed, "answer")) of \"not applicable\" in the checklist, as a `note`."
     let questions =
-      "Answer the \(Phrasing.count(unanswered, "open item")) of the failure checklist, with `dsdesign checklist`."
+      "Answer the \(Phrasing.count(unanswered, "open question")) of the failure checklist, with `dsdesign checklist`."
     return content.conditions
-      + [owners, gaps.isEmpty ? nil : work, unanswered == 0 ? nil : questions].compactMap(\.self)
+      + [
+        owners, all.isEmpty ? nil : work, dismissed == 0 ? nil : reasons,
+        unanswered == 0 ? nil : questions,
+      ].compactMap(\.self)
   }
 
   private var risks: [Review.Line] {

@@ -78,7 +78,7 @@ extension MarkdownReport {
       step.lifecycle.map { MarkdownText.fenced($0.mermaid, language: "mermaid") },
       step.instruction.isEmpty ? nil : (isFull ? nil : step.abridged) ?? step.instruction,
       step.test.map { "*Done when* \($0)." },
-    ].compactMap(\.self)
+    ].compactMap(\.self) + step.answers
   }
 
   private func conflicts(in step: ReportedStep) -> [ReportedConflict] {
@@ -119,7 +119,8 @@ extension MarkdownReport {
     let fix = step.fixBlocks(inPlanWith: code, option: conflicts.first?.options.first?.action)
     let details = (diagram == nil && isFolded ? [figure].compactMap(\.self) : []) + background(step)
     return problem.compactMap(\.self) + conflicts.flatMap { $0.optionBlocks(hasFix: true) } + fix
-      + rollback(step) + (isFolded ? folded("Reasoning and sources", details) : details)
+      + step.answers + rollback(step)
+      + (isFolded ? folded("Reasoning and sources", details) : details)
   }
 
   private func rollback(_ step: ReportedStep) -> [String] {

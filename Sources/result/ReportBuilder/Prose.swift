@@ -61,6 +61,11 @@ package struct Prose: Sendable {
     Sentences.first(full(finding.message.withoutPreface))
   }
 
+  /// What a finding leads to, in one sentence.
+  package func consequence(of finding: Finding) -> String {
+    finding.harm.map(full) ?? statement(of: finding)
+  }
+
   /// Renders a sentence fragment.
   package func part(_ text: BoundText) -> String {
     MarkdownText.fragment(text.text(format: value))

@@ -1,7 +1,7 @@
 import Parallel
 
 package struct ReportedPlan: Sendable {
-  package let steps: [ReportedStep]
+  package var steps: [ReportedStep]
   /// Whether the steps leave out explanations and alternatives, because there are many.
   package var isBrief = false
   /// The number of steps that the report omits at this level of detail.

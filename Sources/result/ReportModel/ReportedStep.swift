@@ -79,6 +79,8 @@ package struct ReportedStep: Sendable {
   package var rollback: String?
   /// The condition or drill that confirms that the step is done, as a clause.
   package var test: String?
+  /// A paragraph for each answer to the checklist that calls for this step.
+  package var answers: [String] = []
   /// The reasoning of each rule behind the step. Only full and folded reports include it.
   package var reasoning: [RuleText] = []
 

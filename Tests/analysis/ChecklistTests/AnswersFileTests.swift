@@ -48,7 +48,7 @@ import YAMLDocument
       .due(item: "shards", CalendarDate("2027-01-31")), .clearAnswer(item: "shards"),
       .answer(item: "never", .yes, on: nil, AnswerBasis([])),
     ]
-    for change in changes { file = try answers(file.text(after: change, name: "a.yaml")) }
+    for change in changes { file = try answers(file.text(after: [change], name: "a.yaml")) }
     let text = String(decoding: try #require(file.file).bytes, as: UTF8.self)
     #expect(
       text == """
@@ -67,6 +67,7 @@ import YAMLDocument
           never:
             answer: yes
         rests_on:
+        relies_on:
           leader:
             stores.db.failover.fencing: token
           never: {}
@@ -76,7 +77,7 @@ import YAMLDocument
 
   @Test func `the first answer creates a file with a header comment`() throws {
     let text = try AnswersFile().text(
-      after: .note(item: "leader", "first"), name: "design.checklist.yaml")
+      after: [.note(item: "leader", "first")], name: "design.checklist.yaml")
     #expect(text.hasPrefix("# Answers to the failure-resilience checklist"))
     #expect(text.hasSuffix("dsdesign_checklist: 1\nanswers:\n  leader:\n    note: first\n"))
     #expect(try answers(text).answers["leader"]?.note == "first")
@@ -132,7 +133,7 @@ import YAMLDocument
       "dsdesign_checklist: 1\nanswers:\n  leader: &same {answer: yes}\n  shards: *same\n"
     let file = try answers(text)
     #expect(throws: YAMLEdit.EditFailure.self) {
-      try file.text(after: .owner(item: "shards", "Ada"), name: "a.yaml")
+      try file.text(after: [.owner(item: "shards", "Ada")], name: "a.yaml")
     }
   }
 

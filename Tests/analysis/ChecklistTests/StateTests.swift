@@ -11,7 +11,7 @@ import Testing
   {
     let entry = try #require(try state(text).entries.first { $0.id == item })
     let change = AnswerChange.answer(
-      item: item, answer, on: nil, AnswerBasis(entry.prepared.basis))
+      item: item, answer, on: nil, AnswerBasis(entry.dependencies))
     return [item: change.applied(to: nil)]
   }
 
@@ -69,7 +69,10 @@ import Testing
       try changes("fencing: none", "fencing: token") == [
         FactChange(path: "stores.db.failover.fencing", before: "none", now: "token")
       ])
-    #expect(try changes("log:", "logs:").map(\.path?.description).count == 2)
+    #expect(
+      try changes("log:", "logs:").map(\.path) == [
+        "stores.log", "stores.log.failover.fencing", "stores.log.product", "stores.logs",
+      ])
     let log = "log: {failover: {fencing: token}}"
     #expect(try !changes(log, "").isEmpty)
     #expect(
@@ -97,10 +100,14 @@ import Testing
 
   @Test func `a large set of facts is stored as a fingerprint`() {
     let facts = (0..<500).map { FactValue(path: "p\($0)", value: "\($0)") }
-    let basis = AnswerBasis(facts)
-    #expect(basis == .fingerprint("500 facts, fingerprint \(basis.text.suffix(16))"))
-    #expect(basis.changes(to: facts).isEmpty)
-    #expect(basis.changes(to: facts.dropLast() + [FactValue(path: "p499", value: "x")]).count == 1)
+    for basis in [AnswerBasis(facts), .fingerprint(AnswerBasis.fingerprint(facts))] {
+      #expect(basis.changes(to: facts).isEmpty)
+      #expect(
+        basis.changes(to: facts.dropLast() + [FactValue(path: "p499", value: "x")]).count == 1)
+    }
+    #expect(
+      AnswerBasis(facts)
+        == .dependencies([FactValue(path: "facts", value: AnswerBasis.fingerprint(facts))]))
   }
 
   @Test func `an inapplicable item is not open, but can still be answered`() throws {
@@ -122,7 +129,7 @@ import Testing
     let gated = try state(
       all, answers: ["leader": contradicted, "never": negative], today: "2026-01-02")
     func held(_ gate: ChecklistGate) -> [String] {
-      gated.entries.filter { gate.holds($0, in: gated) }.map(\.id)
+      gate.entries(in: gated)
     }
     #expect(held(.unanswered) == ["shards"])
     #expect(held(.negative) == ["never"])
@@ -132,9 +139,4 @@ import Testing
     let onTheDay = try state(answers: ["never": negative], today: "2026-01-01")
     #expect(onTheDay.entries.allSatisfy { !onTheDay.isOverdue($0) })
   }
-}
-
-extension AnswerBasis {
-  /// The fingerprint text; empty for a list of facts.
-  fileprivate var text: String { if case .fingerprint(let text) = self { text } else { "" } }
 }

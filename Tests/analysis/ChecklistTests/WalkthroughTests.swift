@@ -14,10 +14,9 @@ import Testing
     return steps.map { step in
       if let change = walk.change(for: step) {
         kept[change.item] = change.applied(to: kept[change.item])
-        walk.take(step, saved: kept)
-      } else {
-        walk.take(step)
+        walk.update(ChecklistState(walk.state.entries.map(\.prepared), answers: kept, today: nil))
       }
+      walk.take(step)
       return walk.current?.id ?? "end"
     }
   }

@@ -15,7 +15,8 @@ import Testing
     throws -> (text: String, report: Report, state: ChecklistState)
   {
     let report = Report(result.analysis).describingTarget()
-    let state = ChecklistState(report.analysis.preparedChecklist(), answers: answers, today: nil)
+    let state = SystemChecklist(report.analysis, plan: ChecklistPlan(report), today: nil).state(
+      with: answers)
     let review = Review(
       report.result(.short), checklist: .init(state, of: report, plan: ChecklistPlan(report)))
     let template = SourceFile(name: "", text: BuiltIn.template("report/review.mustache"))

@@ -27,7 +27,7 @@ extension FuzzTarget {
       .owner(item: item, nil),
       .answer(item: item, .no, on: nil, .fingerprint("1 fact")), .clearAnswer(item: item),
     ])
-    guard let text = try? before.text(after: change, name: "answers") else {
+    guard let text = try? before.text(after: [change], name: "answers") else {
       return trial.expect(!input.isExpectedValid, "the file cannot be edited")
     }
     var expected = before.answers

@@ -29,22 +29,20 @@ struct AnswersStore {
     return (answers, diagnostics)
   }
 
-  /// Applies a change to the file's current contents, so that concurrent edits are preserved.
+  /// Applies changes to the file's current contents, so that concurrent edits are preserved.
   ///
-  /// - Returns: All answers in the file after the change.
-  func save(_ change: AnswerChange) throws(DiagnosticError) -> [String: GivenAnswer] {
+  /// - Returns: All answers in the file after the changes.
+  func save(_ changes: [AnswerChange]) throws(DiagnosticError) -> [String: GivenAnswer] {
     try file.locked { () throws(DiagnosticError) -> [String: GivenAnswer] in
       let (before, _) = try read()
       let text: String
-      do { text = try before.text(after: change, name: path) } catch {
+      do { text = try before.text(after: changes, name: path) } catch {
         throw DiagnosticError(
           "cannot save the answer without altering other content in the file", file: path,
           help: "write 'answers' as a plain map, without anchors, aliases or merge keys")
       }
       try file.replace(with: text)
-      var answers = before.answers
-      answers[change.item] = change.applied(to: answers[change.item])
-      return answers
+      return changes.reduce(into: before.answers) { $0[$1.item] = $1.applied(to: $0[$1.item]) }
     }
   }
 }

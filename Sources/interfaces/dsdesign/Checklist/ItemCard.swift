@@ -6,17 +6,17 @@ import DesignReview
 /// The question and the team's answer always appear. The remaining rows show the evidence, starting
 /// with the most important.
 struct ItemCard {
-  let page: ChecklistPage
+  let card: ChecklistCard
   let screen: Screen
 
   func lines(rows: Int) -> [String] {
-    let question = screen.lines(page.question)
-    let answer = fitted(page.answer, rows: max(4, rows / 3))
-    return question + fitted(page.findings, rows: rows - question.count - answer.count) + answer
+    let question = screen.lines(card.question)
+    let answer = fitted(card.answer, rows: max(4, rows / 3))
+    return question + fitted(card.evidence, rows: rows - question.count - answer.count) + answer
   }
 
   /// Keeps the heading and as many whole entries as fit. Only the first entry can be cut short.
-  private func fitted(_ paragraphs: [ChecklistPage.Paragraph], rows: Int) -> [String] {
+  private func fitted(_ paragraphs: [ChecklistParagraph], rows: Int) -> [String] {
     let blocks = paragraphs.map { screen.lines([$0]) }
     guard blocks.count > 1, blocks.joined().count > rows else { return Array(blocks.joined()) }
     let availableRows = rows - screen.wrapped(Self.notice(omitted: blocks.count)).count

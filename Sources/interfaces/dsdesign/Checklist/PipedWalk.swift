@@ -1,4 +1,5 @@
 import Checklist
+import CommandReports
 import Diagnostics
 
 #if canImport(Glibc)
@@ -7,7 +8,7 @@ import Diagnostics
   import Darwin
 #endif
 
-/// Runs the checklist on piped input, one command per line.
+/// Walks through the items on piped input, one command per line. Scripts rely on their order.
 struct PipedWalk {
   var session: WalkSession
 
@@ -16,7 +17,13 @@ struct PipedWalk {
     var number = 0
     // The position of the item just answered, to which a following note, owner or due date applies.
     var answered: Int?
-    session.showItem()
+    guard session.walk.current != nil else {
+      session.screen.showMessage(
+        "No items are open. Use --all to review every item again, or --item ID to start at a specific one."
+      )
+      return finish()
+    }
+    showItem()
     reading: while session.walk.current != nil || answered != nil, let line = Self.line() {
       number += 1
       let position = session.walk.position
@@ -33,17 +40,31 @@ struct PipedWalk {
         try session.take(step)
         session.walk.move(to: position)
       case .step(let step):
-        if case .answer(let answer) = step, let challenge = session.page?.challenge(to: answer) {
-          session.screen.showMessage(challenge)
+        if [.answer(.yes), .answer(.notApplicable)].contains(step),
+          let objection = session.card?.objection
+        {
+          session.screen.showMessage(objection)
         }
         try session.take(step)
         answered = if case .answer = step { position } else { nil }
       case .quit: break reading
       case .editNote, .editOwner, .editDue, .details, .help: break
       }
-      if session.walk.position != position { session.showItem() }
+      if session.walk.position != position { showItem() }
     }
-    session.close()
+    return finish()
+  }
+
+  private mutating func showItem() {
+    guard let card = session.card else { return }
+    session.screen.show(card.paragraphs)
+    session.screen.line("")
+  }
+
+  private mutating func finish() -> ChecklistState {
+    session.screen.line("")
+    session.screen.showMessage(session.summary.itemStatus)
+    session.close(isFinished: !session.walk.state.entries.contains(where: \.isOpen))
     return session.walk.state
   }
 

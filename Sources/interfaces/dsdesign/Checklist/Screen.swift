@@ -25,7 +25,7 @@ struct Screen {
   /// The terminal height in rows.
   var height: Int { Terminal.size(of: 1)?.rows ?? 24 }
 
-  func lines(_ paragraphs: [ChecklistPage.Paragraph]) -> [String] {
+  func lines(_ paragraphs: [ChecklistParagraph]) -> [String] {
     paragraphs.flatMap { paragraph -> [String] in
       let text = TerminalText.highlighted(paragraph.text, isColoured: false)
       return switch paragraph.kind {
@@ -42,7 +42,7 @@ struct Screen {
 
   private func bold(_ text: String) -> String { usesStyle ? "\u{1B}[1m\(text)\u{1B}[0m" : text }
 
-  mutating func show(_ paragraphs: [ChecklistPage.Paragraph]) { show(lines: lines(paragraphs)) }
+  mutating func show(_ paragraphs: [ChecklistParagraph]) { show(lines: lines(paragraphs)) }
 
   /// Prints a status message.
   mutating func showMessage(_ text: String) { show(lines: wrapped(text)) }

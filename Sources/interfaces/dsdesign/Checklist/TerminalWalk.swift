@@ -18,9 +18,8 @@ struct TerminalWalk {
   let keys: KeyReader
   /// A message to show above the next prompt.
   private var notice: [String] = []
-  /// The position of the item that the previous key answered. Until the user does something else, a
-  /// note, owner or due date belongs to that item, and Enter only confirms the answer.
-  private var answered: Int?
+  /// Whether the previous key gave an answer, so that Enter only confirms it and skips nothing.
+  private var hasJustAnswered = false
 
   init(session: WalkSession, keys: KeyReader) {
     self.session = session
@@ -29,10 +28,16 @@ struct TerminalWalk {
 
   /// Runs until the checklist ends, the user quits, or a termination signal arrives.
   mutating func run() -> ChecklistState {
-    while let page = session.page {
-      prompt(page)
-      let event = nextKey()
-      if followUp(event) { continue }
+    session.screen.show(session.summary.opening(questionCount: session.walk.ids.count))
+    if session.walk.ids.isEmpty {
+      session.screen.showMessage(
+        "Use --all for every question, or --item ID for those of one item.")
+    }
+    while let card = session.card {
+      prompt(card)
+      var event = nextKey()
+      if hasJustAnswered, event == .enter { event = nextKey() }
+      hasJustAnswered = false
       switch event {
       case .character(let character):
         guard let command = WalkCommand(key: character) else {
@@ -42,7 +47,7 @@ struct TerminalWalk {
         }
         session.screen.line(String(character))
         if command == .quit { return finish() }
-        perform(command, on: page)
+        perform(command, on: card)
       case .enter, .right:
         session.screen.line("skip")
         take(.skip)
@@ -54,44 +59,7 @@ struct TerminalWalk {
       case .redraw, .backspace, .escape, .eraseLine: session.screen.line("")
       }
     }
-    followUpOnLastItem()
     return finish()
-  }
-
-  /// Applies a key to the item that was just answered.
-  ///
-  /// - Returns: Whether the key was used.
-  private mutating func followUp(_ event: KeyReader.Event) -> Bool {
-    guard let position = answered, event != .redraw else { return false }
-    if case .character(let key) = event, let command = WalkCommand(key: key),
-      [.editNote, .editOwner, .editDue].contains(command)
-    {
-      let next = session.walk.position
-      session.walk.move(to: position)
-      session.screen.line(String(key))
-      if let page = session.page { perform(command, on: page) }
-      session.walk.move(to: next)
-      return true
-    }
-    answered = nil
-    if event == .enter { session.screen.line("") }
-    return event == .enter
-  }
-
-  /// If the last checklist item was answered "partly", lets the user add a note, an owner or a due
-  /// date before the program exits.
-  private mutating func followUpOnLastItem() {
-    while let position = answered,
-      session.walk.state.entries[position].answer == .partly
-    {
-      session.screen.showMessage("e note · o owner · d due date · any other key to finish")
-      session.screen.write("> ")
-      let event = nextKey()
-      switch event {
-      case .signal, .disconnected: terminate(by: event)
-      default: if !followUp(event) { session.screen.line("") }
-      }
-    }
   }
 
   private func nextKey() -> KeyReader.Event {
@@ -100,52 +68,74 @@ struct TerminalWalk {
 
   private mutating func finish() -> ChecklistState {
     keys.restore()
-    session.close()
+    let state = session.walk.state
+    session.screen.show(
+      session.summary.closing(changes: session.spec.changes, verdict: session.spec.verdict(state)))
+    session.screen.line("")
+    session.close(isFinished: state.remaining.isEmpty)
     return session.walk.state
   }
 
-  private mutating func perform(_ command: WalkCommand, on page: ChecklistPage) {
+  private mutating func perform(_ command: WalkCommand, on card: ChecklistCard) {
     switch command {
-    case .step(.answer(let given)): answer(given, on: page)
+    case .step(.answer(let given)): answer(given, on: card)
     case .step(let step): take(step)
     case .editNote:
       edit("note: ", session.walk.current?.given?.note) { .note($0) }
     case .editOwner:
       edit("owner: ", session.walk.current?.given?.owner) { .owner($0) }
     case .editDue: editDue()
-    case .details: showPages(session.screen.lines(page.paragraphs))
+    case .details: showPages(session.screen.lines(card.paragraphs))
     case .help: showPages(help.flatMap { [""] + session.screen.wrapped($0) })
     case .quit: break
     }
   }
 
-  /// Saves an answer. Asks for a reason if the spec contradicts it, and for an owner and a due date
-  /// if it is "no".
-  private mutating func answer(_ answer: ChecklistAnswer, on page: ChecklistPage) {
-    let position = session.walk.position
-    if let challenge = page.challenge(to: answer) {
+  /// Saves an answer with its reason, its effect on the spec, and its owner, before the next question
+  /// appears.
+  private mutating func answer(_ answer: ChecklistAnswer, on card: ChecklistCard) {
+    let question = (session.walk.current as? QuestionEntry)?.question
+    let isDismissal = answer == .yes || answer == .notApplicable
+    let objection =
+      (isDismissal ? card.objection : nil)
+      ?? (answer == .notApplicable && card.hasSubject
+        ? "The spec has a part that this is about." : nil)
+    if let objection {
       session.screen.showMessage(
-        "\(challenge) To keep the answer, give your reason. Enter alone goes back.")
-      guard let reason = ask("reason: ", after: answer) else { return }
-      take(
-        .note(
-          [session.walk.current?.given?.note, reason].compactMap(\.self).joined(separator: "; ")))
+        "\(objection) To keep the answer, give your reason. Enter alone goes back.")
+      guard let reason = ask("reason: ", after: answer), addNote(reason) else { return }
     }
-    take(.answer(answer))
-    guard answer == .no, answered == position else { return }
-    let next = session.walk.position
-    session.walk.move(to: position)
-    if session.walk.current?.given?.owner == nil,
-      let owner = ask("owner (Enter for none): ", after: answer)
+    guard save(.answer(answer)) else { return }
+    let isWritten = question.map { record(answer, to: $0) } == true
+    if answer == .yes, objection == nil, !isWritten, session.walk.current?.given?.note == nil,
+      let evidence = ask("evidence (Enter for none): ", after: answer)
     {
-      take(.owner(owner))
+      addNote(evidence)
     }
-    if session.walk.current?.given?.due == nil { editDue() }
-    session.walk.move(to: next)
+    if !isDismissal { assign(after: answer) }
+    session.walk.take(.answer(answer))
+    hasJustAnswered = true
+  }
+
+  /// Asks what is missing, and who will add it by when.
+  private mutating func assign(after answer: ChecklistAnswer) {
+    let given = session.walk.current?.given
+    if given?.note == nil, let note = ask("what is missing (Enter to skip): ", after: answer) {
+      addNote(note)
+    }
+    if given?.owner == nil, let owner = ask("owner (Enter for none): ", after: answer) {
+      save(.owner(owner))
+    }
+    if given?.due == nil { editDue() }
+  }
+
+  @discardableResult private mutating func addNote(_ text: String) -> Bool {
+    save(
+      .note([session.walk.current?.given?.note, text].compactMap(\.self).joined(separator: "; ")))
   }
 
   /// Prompts for a line of text after the user has pressed an answer key; `nil` if it is empty.
-  private mutating func ask(_ prompt: String, after answer: ChecklistAnswer) -> String? {
+  mutating func ask(_ prompt: String, after answer: ChecklistAnswer) -> String? {
     switch LineEditor(prompt: prompt).edit("", keys, &session.screen) {
     // Ask again if the line is only the rest of the answer, such as "es" after the key y.
     case .entered(String(answer.rawValue.dropFirst())): ask(prompt, after: answer)
@@ -156,11 +146,16 @@ struct TerminalWalk {
   }
 
   private mutating func take(_ step: Walkthrough.Step) {
-    let position = session.walk.position
-    do {
-      try session.take(step)
-      if case .answer = step { answered = position }
-    } catch { reportSaveFailure(error) }
+    if save(step) { session.walk.take(step) }
+  }
+
+  /// Saves a step, and returns whether that succeeded.
+  @discardableResult private mutating func save(_ step: Walkthrough.Step) -> Bool {
+    do { try session.save(step) } catch {
+      reportSaveFailure(error)
+      return false
+    }
+    return true
   }
 
   /// Reports a failed save. The current item stays selected so that the user can retry.
@@ -177,10 +172,6 @@ struct TerminalWalk {
     _ prompt: String, _ text: String?, _ step: (String) -> Walkthrough.Step
   ) {
     switch LineEditor(prompt: prompt).edit(text ?? "", keys, &session.screen) {
-    // Discard the edit if the user typed the word "yes" instead of the key `y`. In that case `y`
-    // answered the item, `e` opened the note editor, and `s` was appended to the note.
-    case .entered((text ?? "") + "s") where answered != nil && session.walk.current?.answer == .yes:
-      answered = nil
     case .entered(let new): if new != text ?? "" { take(step(new)) }
     case .cancelled: break
     case .ended(let new, let event):
@@ -196,7 +187,8 @@ struct TerminalWalk {
       switch LineEditor(prompt: "due (YYYY-MM-DD): ").edit(typed, keys, &session.screen) {
       case .entered(let text):
         do throws(WalkCommand.InvalidCommand) {
-          take(.due(try WalkCommand.date(text)))
+          let date = try WalkCommand.date(text)
+          if date != session.walk.current?.given?.due { take(.due(date)) }
           return
         } catch {
           session.screen.showMessage("\(error.message): \(error.help). Press Escape to cancel.")
@@ -210,17 +202,13 @@ struct TerminalWalk {
 
   /// Prints the item and the key bindings so that they fit on the screen. The item is printed again
   /// before each prompt, so it never scrolls out of view.
-  private mutating func prompt(_ page: ChecklistPage) {
+  private mutating func prompt(_ card: ChecklistCard) {
     let screen = session.screen
-    if answered != nil {
-      notice += screen.wrapped(
-        "The keys e, o and d edit the item that you just answered. Press Enter to move on.")
-    }
-    let footer = [""] + notice + WalkCommand.keys.flatMap(screen.wrapped)
+    let footer = [""] + notice + WalkCommand.legend(width: screen.width)
     notice = []
     // Reserve one row for the prompt and one for the confirmation of the previous answer.
-    let card = ItemCard(page: page, screen: screen).lines(rows: screen.height - footer.count - 2)
-    session.screen.show(lines: card + footer)
+    let lines = ItemCard(card: card, screen: screen).lines(rows: screen.height - footer.count - 2)
+    session.screen.show(lines: lines + footer)
     session.screen.write("> ")
   }
 
@@ -245,14 +233,14 @@ struct TerminalWalk {
 
   private var help: [String] {
     [
-      "Each change is saved immediately to \(session.store.path). After an answer, the keys e, o and d edit that item until you press Enter. Otherwise, Enter or the right arrow skips, the left arrow goes back, and Ctrl-C exits. While typing, Enter saves, Escape cancels, and Ctrl-U clears the text.",
-      "Press i for all the evidence, the model checker's traces, the expected behavior and a game day exercise.",
+      "Each change is saved immediately to \(session.store.path). The keys e, o and d edit the question on the screen. Enter or the right arrow skips, the left arrow goes back, and Ctrl-C exits. While typing, Enter saves, Escape cancels, and Ctrl-U clears the text.",
+      "Press i for the model checker's traces, the expected behavior and a game day exercise.",
       "Answer 'yes' only if you have verified it, not because it should be true. An answer becomes stale when the facts it depends on change.",
     ]
   }
 
   /// Exits the process. All answers are already saved.
-  private mutating func terminate(by event: KeyReader.Event) -> Never {
+  mutating func terminate(by event: KeyReader.Event) -> Never {
     guard case .signal(let number) = event else {
       keys.restore()
       Terminal.exit(2)
@@ -260,6 +248,7 @@ struct TerminalWalk {
     if number != SIGHUP {
       session.screen.line("")
       session.screen.showMessage("Stopped. All answers are saved.")
+      for change in session.spec.changes { session.screen.showMessage(change) }
     }
     keys.end(by: number)
   }

@@ -9,11 +9,22 @@ enum WalkCommand: Equatable {
   case editNote, editOwner, editDue
   case details, help, quit
 
-  /// The key bindings shown below an item, in lines that fit in 80 columns.
-  static let keys = [
-    "y yes · p partly · n no · x not applicable · i details · s skip · b back",
-    "e note · o owner · d due date · u clear the answer · q quit · ? help",
+  private static let keys = [
+    "y yes", "p partly", "n no", "x not applicable", "i details", "s skip", "b back", "e note",
+    "o owner",
+    "d due date", "u clear the answer", "q quit", "? help",
   ]
+
+  /// The key bindings shown below a question, in lines that break only between bindings.
+  static func legend(width: Int) -> [String] {
+    keys.reduce(into: []) { lines, key in
+      if let last = lines.last, last.count + key.count + 3 <= min(width, 76) {
+        lines[lines.count - 1] += " · " + key
+      } else {
+        lines.append(key)
+      }
+    }
+  }
 
   /// Creates the command for a key, or returns `nil` if the key is not bound.
   init?(key: Character) {

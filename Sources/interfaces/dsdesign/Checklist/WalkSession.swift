@@ -1,67 +1,74 @@
-import Analysis
 import Checklist
 import CommandReports
-import DesignReview
 import Diagnostics
-import Knowledge
-import ReportBuilder
 
-/// A checklist walkthrough together with its answers file and its screen.
+/// A checklist walkthrough together with its spec, its answers file and its screen.
 struct WalkSession {
   var walk: Walkthrough
+  var spec: CheckedSpec
   let store: AnswersStore
-  let analysis: Analysis
-  let plan: ChecklistPlan?
   /// The command-line arguments that identify the spec and its answers file, for printing the next
   /// command to run.
   let arguments: String
   var screen = Screen()
 
-  /// The current item; `nil` when the walk is finished.
-  var page: ChecklistPage? {
-    walk.position.map {
-      ChecklistPage(at: $0, in: walk.state, of: analysis, plan: plan)
+  /// The current entry; `nil` when the walk is finished.
+  var card: ChecklistCard? { spec.checklist.card(in: walk) }
+
+  var summary: ChecklistSummary { ChecklistSummary(spec.checklist, walk.state) }
+
+  /// Saves the change that a step makes, if any, and prints what was saved. The walk stays on its entry.
+  mutating func save(_ step: Walkthrough.Step) throws(DiagnosticError) {
+    guard let change = walk.change(for: step) else { return }
+    var changes = [change]
+    if case .answer = step, let question = (walk.current as? QuestionEntry)?.question {
+      changes.append(asking(question, about: question.findings))
     }
+    walk.update(spec.checklist.state(with: try store.save(changes)))
+    let subject = walk.current is ItemEntry ? " for \(change.item)" : ""
+    screen.showMessage("Saved\(subject): \(Self.summary(step))")
   }
 
-  /// Shows the whole current item.
-  mutating func showItem() {
-    guard let page else { return }
-    screen.show(page.paragraphs)
-    screen.line("")
-  }
-
-  /// Applies a step, saves it, and prints what was saved.
+  /// Saves a step and takes it.
   ///
   /// - Throws: If saving fails. The walk's position is then unchanged.
   mutating func take(_ step: Walkthrough.Step) throws(DiagnosticError) {
-    guard let change = walk.change(for: step) else {
-      walk.take(step)
-      return
-    }
-    let saved = try store.save(change)
-    screen.showMessage("Saved for \(change.item): \(Self.summary(change))")
-    walk.take(step, saved: saved)
+    try save(step)
+    walk.take(step)
   }
 
-  private static func summary(_ change: AnswerChange) -> String {
-    switch change {
-    case .answer(_, let answer, _, _): answer.rawValue
-    case .note(_, let note): note.map { "note '\($0)'" } ?? "no note"
-    case .owner(_, let owner): owner.map { "owner \($0)" } ?? "no owner"
-    case .due(_, let due): due.map { "due \($0)" } ?? "no date"
-    case .clearAnswer: "no answer"
+  /// Writes a revision of the spec, and links the answer to the findings that the revision confirms.
+  mutating func write(_ revision: CheckedSpec.Revision, for question: ChecklistQuestion)
+    throws(DiagnosticError)
+  {
+    let findings =
+      revision.confirmed + question.findings.filter { !revision.confirmed.contains($0) }
+    let answers = try store.save([asking(question, about: findings)])
+    try spec.write(revision)
+    walk.update(spec.checklist.state(with: answers))
+  }
+
+  private func asking(_ question: ChecklistQuestion, about findings: [String]) -> AnswerChange {
+    .question(
+      item: question.id,
+      AskedQuestion(text: question.text, item: question.item, findings: findings))
+  }
+
+  private static func summary(_ step: Walkthrough.Step) -> String {
+    switch step {
+    case .answer(let answer): answer.rawValue
+    case .note(let note): note.isEmpty ? "no note" : "note '\(note)'"
+    case .owner(let owner): owner.isEmpty ? "no owner" : "owner \(owner)"
+    case .due(let due): due.map { "due \($0)" } ?? "no date"
+    case .clearAnswer, .back, .skip: "no answer"
     }
   }
 
-  /// Prints a summary, the path of the answers file and the next command.
-  mutating func close() {
-    screen.line("")
-    screen.showMessage(ChecklistPage.closing(walk.state))
+  /// Prints the path of the answers file and the next command.
+  mutating func close(isFinished: Bool) {
     screen.showMessage(
       store.exists ? "Answers: \(store.path)" : "Nothing was answered, so there is no answers file."
     )
-    let command = walk.state.entries.contains(where: \.isOpen) ? "checklist" : "review"
-    screen.showMessage("Next: dsdesign \(command) \(arguments)")
+    screen.showMessage("Next: dsdesign \(isFinished ? "review" : "checklist") \(arguments)")
   }
 }

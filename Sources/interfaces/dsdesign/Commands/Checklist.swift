@@ -25,17 +25,16 @@ struct ChecklistCommand: ParsableCommand {
     commandName: "checklist",
     abstract: "Walks through the failure-resilience checklist for a spec.",
     discussion: """
-      Each item fits on one screen and shows what the spec, the model checker and the capacity \
-      budgets already answer. Its details add the traces, the expected behavior and a game day \
-      exercise. Keys: y yes, p partly, n no, x not applicable, i details, e note, o owner, d due \
-      date, u clear the answer, b back, s skip, q quit. Directly after an answer, e, o and d apply \
-      to the answered item. Each change is saved immediately to \
-      NAME.checklist.yaml next to the spec, and your comments in that file are preserved. The next \
-      session resumes with items that are unanswered, or stale because the underlying facts have \
-      changed.
+      On a terminal, it asks about ten yes-or-no questions about the parts of this system, the \
+      riskiest first, and offers to write each answer into the spec. Keys: y yes, p partly, n no, x \
+      not applicable, i details, e note, o owner, d due date, u clear the answer, b back, s skip, q \
+      quit. Each change is saved immediately to NAME.checklist.yaml next to the spec, and your \
+      comments in that file are preserved. The next walk resumes with the questions that are \
+      unanswered, or stale because the underlying facts have changed.
 
-      If standard input is not a terminal, each line must be a key, the word for that key, 'e \
-      NOTE', 'o OWNER' or 'd DATE'. An empty line skips the item.
+      If standard input is not a terminal, it goes through the open items in their fixed order, and \
+      never changes the spec. Each line must be a key, the word for that key, 'e NOTE', 'o OWNER' or \
+      'd DATE'. An empty line skips the item.
       """)
 
   enum Format: String, CaseIterable, ExpressibleByArgument { case markdown, json }
@@ -73,7 +72,7 @@ struct ChecklistCommand: ParsableCommand {
     completion: .checklistItems)
   var item: String?
 
-  @Flag(help: "Include items that you or the spec have already answered.")
+  @Flag(help: "Include every item, even if it is optional or already answered.")
   var all = false
 
   @OptionGroup var dateOption: TodayOption<AnswerDate>
@@ -96,17 +95,9 @@ struct ChecklistCommand: ParsableCommand {
   func run() throws {
     common.apply()
     let today = dateOption.today ?? ReportDate.today()
-    let options = AnalysisOptions(today: today)
-    let result = try common.analyze(file, options: options, withChecklist: true)
-    let given = result.analysis
-    // A spec without an architecture has no failure modes to ask about, so run the checklist on the
-    // design proposed for it.
-    let proposal = Designer.needsProposal(given) ? result.presented : nil
-    let (analysis, plan) = (
-      proposal?.target?.analysis ?? given, proposal.flatMap(ChecklistPlan.init)
-    )
-    let prepared = analysis.preparedChecklist()
-    let ids = prepared.map(\.item.id)
+    let isOnTerminal = !skipsPrompts && isatty(0) == 1 && isatty(1) == 1
+    let spec = try CheckedSpec(file, isWritable: isOnTerminal, today: today, common: common)
+    let ids = spec.checklist.items.map(\.item.id)
     if let item, !ids.contains(item) {
       throw DiagnosticError(
         "the checklist has no item '\(item)'", file: "checklist",
@@ -117,12 +108,12 @@ struct ChecklistCommand: ParsableCommand {
     if skipsPrompts, answers != nil, store?.exists == false {
       throw DiagnosticError("the answers file does not exist", file: answers)
     }
-    let saved = try store?.load().answers ?? [:]
-    let state = ChecklistState(
-      prepared, answers: saved, today: CalendarDate(today))
-    if skipsPrompts { return try finish(print(state, of: analysis, plan)) }
+    let state = spec.checklist.state(with: try store?.load().answers ?? [:])
+    if skipsPrompts {
+      return try finish(print(state, of: spec.checklist.analysis, spec.checklist.plan))
+    }
     guard let store else { return }
-    try finish(walk(state, store, analysis, plan))
+    try finish(walk(state, store, spec, isOnTerminal: isOnTerminal))
   }
 
   private var answersPath: String? {
@@ -148,28 +139,20 @@ struct ChecklistCommand: ParsableCommand {
   }
 
   private func walk(
-    _ state: ChecklistState, _ store: AnswersStore, _ analysis: Analysis, _ plan: ChecklistPlan?
-  ) throws
-    -> ChecklistState
-  {
+    _ state: ChecklistState, _ store: AnswersStore, _ spec: CheckedSpec, isOnTerminal: Bool
+  ) throws -> ChecklistState {
     Terminal.flush()
-    let walk = Walkthrough(state, from: item, asksAll: all)
     let arguments = ([file] + (answers.map { ["--answers", $0] } ?? [])).map(Shell.quoted).joined(
       separator: " ")
-    var session = WalkSession(
-      walk: walk, store: store, analysis: analysis, plan: plan, arguments: arguments)
-    guard walk.current != nil else {
-      session.screen.showMessage(
-        "No items are open. Use --all to review every item again, or --item ID to start at a specific one."
-      )
-      session.close()
-      return state
+    func session(_ walk: Walkthrough) -> WalkSession {
+      WalkSession(walk: walk, spec: spec, store: store, arguments: arguments)
     }
-    if isatty(0) == 1, isatty(1) == 1, let keys = KeyReader() {
-      var terminal = TerminalWalk(session: session, keys: keys)
+    if isOnTerminal, let keys = KeyReader() {
+      var terminal = TerminalWalk(
+        session: session(Walkthrough(questionsOf: state, from: item, asksAll: all)), keys: keys)
       return terminal.run()
     }
-    var piped = PipedWalk(session: session)
+    var piped = PipedWalk(session: session(Walkthrough(state, from: item, asksAll: all)))
     return try piped.run()
   }
 
@@ -180,9 +163,7 @@ struct ChecklistCommand: ParsableCommand {
   }
 
   private func failed(_ state: ChecklistState) -> [(gate: ChecklistGate, item: String)] {
-    gates.flatMap { gate in
-      state.entries.filter { gate.holds($0, in: state) }.map { (gate, $0.id) }
-    }
+    gates.flatMap { gate in gate.entries(in: state).map { (gate, $0) } }
   }
 
   private func finish(_ state: ChecklistState) throws {

@@ -103,8 +103,9 @@ struct ReviewCommand: ParsableCommand {
         $0.topics == own.topic.decisions && $0.subject == own.subject
       } == true
     }
-    let checklist = Review.Checklist(
-      try checklist(report.analysis, on: date), of: report, plan: ChecklistPlan(report))
+    let system = SystemChecklist(
+      report.analysis, plan: ChecklistPlan(report), today: CalendarDate(date))
+    let checklist = Review.Checklist(try state(of: system), of: report, plan: system.plan)
     var reviewed = report.result(detail == .full ? .full : .short)
     reviewed.options = compared
     let text = try render(reviewed, checklist)
@@ -149,19 +150,16 @@ struct ReviewCommand: ParsableCommand {
   }
 
   /// The checklist with its saved answers.
-  private func checklist(_ analysis: Analysis, on date: String) throws(DiagnosticError)
-    -> ChecklistState
-  {
-    let prepared = analysis.preparedChecklist()
+  private func state(of checklist: SystemChecklist) throws(DiagnosticError) -> ChecklistState {
     var given: [String: GivenAnswer] = [:]
     if let path = answers ?? (file == "-" ? nil : AnswersFile.path(besides: file)) {
-      let store = AnswersStore(path: path, items: prepared.map(\.item.id), isWritable: false)
+      let store = AnswersStore(path: path, items: checklist.items.map(\.item.id), isWritable: false)
       if answers != nil, !store.exists {
         throw DiagnosticError("the answers file does not exist", file: path)
       }
       given = try store.load().answers
     }
-    return ChecklistState(prepared, answers: given, today: CalendarDate(date))
+    return checklist.state(with: given)
   }
 
   /// Updates the decision records in `folder` and reports how many were written.

@@ -28,7 +28,7 @@ package struct ChecklistJSON {
       "proposal": .bool(plan != nil), "answers_file": text(answersFile), "counts": counts,
       "failed": .array(
         failed.map { ["because": .string($0.gate.rawValue), "item": .string($0.item)] }),
-      "items": items,
+      "items": items, "questions": .array(state.questions.map(question)),
     ]
   }
 
@@ -49,6 +49,17 @@ package struct ChecklistJSON {
 
   /// One object per item, in checklist order. The `review` command includes these too.
   package var items: JSONValue { .array(state.entries.map(item)) }
+
+  private func question(_ entry: QuestionEntry) -> JSONValue {
+    let (question, given) = (entry.question, entry.given)
+    return [
+      "id": .string(entry.id), "item": text(question.item), "question": .string(question.plainText),
+      "otherwise": .string(question.plainOtherwise), "findings": strings(question.findings),
+      "required": .bool(entry.isRequired), "answer": text(given?.answer?.rawValue),
+      "note": text(given?.note), "owner": text(given?.owner), "due": text(given?.due?.description),
+      "open": .bool(entry.isOpen), "stale": .bool(entry.isStale),
+    ]
+  }
 
   private func item(_ entry: ChecklistState.Entry) -> JSONValue {
     let prepared = entry.prepared

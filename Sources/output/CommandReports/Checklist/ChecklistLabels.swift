@@ -83,8 +83,22 @@ enum ChecklistLabels {
     return text + "."
   }
 
+  /// Returns a summary such as `10 questions: 6 yes, 1 no, 3 unanswered.`
+  static func questionSummary(_ state: ChecklistState) -> String {
+    let asked = state.questions.filter(\.isRequired)
+    let counts =
+      ChecklistAnswer.allCases.map { answer in
+        (asked.count { $0.answer == answer }, answer.rawValue)
+      }
+      + [
+        (asked.count { $0.answer == nil }, "unanswered"), (asked.count(where: \.isStale), "stale"),
+      ]
+    let parts = counts.filter { $0.0 > 0 }.map { "\($0.0) \($0.1)" }
+    return "\(Phrasing.count(asked.count, "question")): \(parts.joined(separator: ", "))."
+  }
+
   /// The warnings for an entry: stale, overdue, contradicted or without an owner.
-  static func marks(_ entry: ChecklistState.Entry, in state: ChecklistState) -> [String] {
+  static func marks(_ entry: any ChecklistEntry, in state: ChecklistState) -> [String] {
     var marks: [String] = []
     if entry.isStale { marks.append("stale") }
     if state.isOverdue(entry) { marks.append("overdue") }

@@ -30,6 +30,9 @@ package struct ChecklistMarkdown {
     let name = MarkdownText.inline(analysis.description.system.value.name.value)
     let preface = (plan?.preface ?? verdict).map { "\($0)\n\n" } ?? ""
     var text = "# Failure-resilience checklist: \(name)\n\n\(preface)\(summary)\n\n\(table)\n"
+    text +=
+      questions.map { "\n## Questions\n\n\(ChecklistLabels.questionSummary(state))\n\n\($0)\n" }
+      ?? ""
     if !gaps.isEmpty { text += "\n## Action items\n\n\(gaps.map { "- \($0)\n" }.joined())" }
     if inFull { text += "\n" + items(level: 2) }
     if !notes.lines.isEmpty { text += "\n" + notes.lines.joined(separator: "\n") + "\n" }
@@ -63,6 +66,19 @@ package struct ChecklistMarkdown {
       return "| " + cells.map(MarkdownText.cell).joined(separator: " | ") + " |"
     }
     return ([head] + rows).joined(separator: "\n")
+  }
+
+  /// One row for each question that a walk on a terminal asks.
+  private var questions: String? {
+    let rows = state.questions.filter(\.isRequired).map { entry in
+      let marks = ChecklistLabels.marks(entry, in: state).map { "**\($0)**" }
+      return [
+        entry.question.text, entry.question.otherwise,
+        ([entry.answer?.rawValue ?? "**unanswered**"] + marks).joined(separator: ", "),
+        entry.given?.owner.map(MarkdownText.inline) ?? "", entry.given?.due?.description ?? "",
+      ].map(MarkdownText.cell)
+    }
+    return MarkdownText.table(["question", "risk", "answer", "owner", "due"], rows)
   }
 
   /// The items that need action. These are stale answers (with the facts that changed), gaps, and

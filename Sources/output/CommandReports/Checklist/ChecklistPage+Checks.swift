@@ -11,7 +11,7 @@ extension ChecklistPage {
   /// Whether a model checker check bears on this checklist item, which is so if the item's `rules`
   /// name the checked property.
   private func isRelevant(_ check: Check.ID) -> Bool {
-    entry.prepared.item.rules.contains(check.property.rawValue)
+    prepared.item.rules.contains(check.property.rawValue)
   }
 
   /// One line per model-checked property, naming the subjects for which it fails, is undecided or
@@ -37,7 +37,7 @@ extension ChecklistPage {
 
   /// Findings that are too minor to change the answer, such as a budget with little headroom.
   var minorFindings: [Paragraph] {
-    let item = entry.prepared.item
+    let item = prepared.item
     let minor = analysis.findings.lazy.filter {
       item.isContradicted(by: $0.rule) && $0.rule.severity < .medium && !$0.isPresumed
     }
@@ -48,8 +48,12 @@ extension ChecklistPage {
   }
 
   /// The steps that lead to each violation.
-  var traces: [Paragraph] {
-    let violated = verification.violations.filter { isRelevant($0.check) }
+  func traces(of findings: [String]?) -> [Paragraph] {
+    let keys = analysis.findings.filter { findings?.contains($0.fingerprint) == true }.compactMap(
+      \.violation?.key)
+    let violated = verification.violations.filter {
+      findings == nil ? isRelevant($0.check) : keys.contains($0.key)
+    }
     return violated.prefix(Self.traceLimit).flatMap { violation -> [Paragraph] in
       let trace = verification.explain(violation).trace
       let caveat = violation.basis == .presumed ? " (if an unspecified safeguard is missing)" : ""

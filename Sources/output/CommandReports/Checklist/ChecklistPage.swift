@@ -6,56 +6,32 @@ import ReportBuilder
 import SystemGraph
 import Verification
 
-/// One checklist item as unwrapped plain-text paragraphs for a terminal.
-package struct ChecklistPage {
-  package struct Paragraph: Hashable, Sendable {
-    package enum Kind: Hashable, Sendable {
-      case title
-      case heading
-      case text
-      /// An item in a list.
-      case item
-    }
+/// The evidence and the details of one checklist item, for a terminal.
+struct ChecklistPage {
+  typealias Paragraph = ChecklistParagraph
 
-    package let kind: Kind
-    /// The text of the paragraph, which contains no line breaks.
-    package let text: String
-  }
-
-  let entry: ChecklistState.Entry
-  private let state: ChecklistState
+  let prepared: PreparedItem
   let analysis: Analysis
   var verification: VerificationReport { analysis.verification }
-  private let position: Int
   private let plan: ChecklistPlan?
   static let evidenceLimit = 12
 
-  package init(
-    at position: Int, in state: ChecklistState, of analysis: Analysis, plan: ChecklistPlan? = nil
-  ) {
-    self.plan = plan
-    entry = state.entries[position]
-    self.position = position
-    self.state = state
-    self.analysis = analysis
+  init(_ prepared: PreparedItem, of analysis: Analysis, plan: ChecklistPlan?) {
+    (self.prepared, self.analysis, self.plan) = (prepared, analysis, plan)
   }
 
-  /// All paragraphs of the checklist item, in display order.
-  package var paragraphs: [Paragraph] { question + findings + traces + exercises + answer }
-
-  /// The title and the question.
-  package var question: [Paragraph] {
-    let item = entry.prepared.item
-    return [
-      Paragraph(kind: .title, text: "\(position + 1)/\(state.entries.count) \(item.title)"),
-      Paragraph(kind: .text, text: item.asks),
-    ]
+  /// The traces and the game day; for a question, only those of its findings and its part.
+  func details(for question: ChecklistQuestion?) -> [Paragraph] {
+    let own = prepared.exercises.filter { exercise in
+      question.map { $0.id.hasSuffix("@system") || $0.id.hasSuffix("@\(exercise.subject.path)") }
+        ?? true
+    }
+    return traces(of: question?.findings) + exercises(own)
   }
 
   /// A heading that gives the answer according to the spec, followed by the evidence in order of
   /// importance.
-  package var findings: [Paragraph] {
-    let prepared = entry.prepared
+  var findings: [Paragraph] {
     let heading = Paragraph(
       kind: .heading, text: ChecklistLabels.heading(prepared, plan))
     if prepared.isNotApplicable {
@@ -101,8 +77,7 @@ package struct ChecklistPage {
     return "\(ChecklistLabels.answer(nil, plan)): \(fact.asks)\(also)\(path ?? "")"
   }
 
-  private var exercises: [Paragraph] {
-    let all = entry.prepared.exercises
+  private func exercises(_ all: [PreparedExercise]) -> [Paragraph] {
     guard !all.isEmpty else { return [] }
     func paragraphs(_ heading: String, _ text: (PreparedExercise) -> String) -> [Paragraph] {
       [Paragraph(kind: .heading, text: heading)]
@@ -114,53 +89,5 @@ package struct ChecklistPage {
         return exercise.verify.sentence
           + (others.isEmpty ? "" : " Repeat for: \(Phrasing.subjects(others, limit: 4) { $0 }).")
       }
-  }
-
-  /// The team's answer, note, owner and due date; empty if there is none.
-  package var answer: [Paragraph] {
-    guard let given = entry.given else { return [] }
-    var parts: [String] = []
-    if let answer = given.answer {
-      parts.append(answer.rawValue + (given.answered.map { " (\($0))" } ?? ""))
-    }
-    if let owner = given.owner { parts.append("owner \(owner)") }
-    if let due = given.due {
-      parts.append("due \(due)" + (state.isOverdue(entry) ? ", overdue" : ""))
-    }
-    var paragraphs = [
-      Paragraph(
-        kind: .heading,
-        text: "Your answer: " + (parts.isEmpty ? "none yet" : parts.joined(separator: " · ")))
-    ]
-    if let note = given.note { paragraphs.append(Paragraph(kind: .item, text: "Note: \(note)")) }
-    if entry.isStale {
-      let changes = ChecklistLabels.changes(entry.changes, name: { $0 }, value: { $0 })
-      paragraphs.append(Paragraph(kind: .item, text: "Stale: \(changes)."))
-    }
-    if entry.isContradicted {
-      paragraphs.append(
-        Paragraph(
-          kind: .item,
-          text: "The spec shows no. Correct the answer or the spec."))
-    }
-    return paragraphs
-  }
-
-  /// The objection to an answer that the analysis contradicts; `nil` if there is none.
-  package func challenge(to answer: ChecklistAnswer) -> String? {
-    guard entry.contradicts(answer), let evidence = entry.prepared.evidence.first else {
-      return nil
-    }
-    return "The spec contradicts this answer. \(evidence.text.sentence)"
-  }
-
-  /// Returns the closing paragraph, which summarizes the status of the whole checklist.
-  package static func closing(_ state: ChecklistState) -> String {
-    let unassigned = state.entries.filter {
-      $0.isNegative && ($0.given?.owner == nil || $0.given?.due == nil)
-    }.map(\.id)
-    let gaps =
-      " Gaps without an owner or a date: \(Phrasing.subjects(unassigned, limit: 4) { $0 })."
-    return ChecklistLabels.summary(state) + (unassigned.isEmpty ? "" : gaps)
   }
 }

@@ -4,6 +4,7 @@ import Diagnostics
 import Knowledge
 import Markup
 import ReportBuilder
+import ReportModel
 import SystemGraph
 
 /// What a proposed design plans for each checklist item.
@@ -23,6 +24,8 @@ package struct ChecklistPlan {
 
   private let report: Report
   private let lines: [Line]
+  /// The steps of the proposal, each with the pattern that it builds, if it builds one.
+  let steps: [(step: ReportedStep, choice: TargetDesign.Choice?)]
 
   /// Returns `nil` unless the report is a proposal.
   package init?(_ report: Report) {
@@ -30,6 +33,9 @@ package struct ChecklistPlan {
       return nil
     }
     self.report = report
+    steps = report.result(.short).plan.value.steps.map { step in
+      (step, target.choices.first { $0.test != nil && $0.test == step.test })
+    }
     let all = target.choices.flatMap { choice in
       let texts = choice.fix == nil ? choice.checklist : choice.steps.map { (text: $0, items: []) }
       return texts.map { (choice: choice, text: $0.text, items: $0.items) }

@@ -175,7 +175,7 @@ package struct FindingSummary: Sendable {
     let others = serious.dropFirst().sorted { $0.severity > $1.severity }
     let shown = serious.isEmpty && conflict != nil ? [] : defects.prefix(1) + others
     let harms = shown.prefix(conflict == nil ? 2 : 1).map { entry in
-      let text = entry.first.harm.map(prose.full) ?? prose.statement(of: entry.first)
+      let text = prose.consequence(of: entry.first)
       // Mention the missing safeguard only if `verdict.reasons` does not already do so.
       let isUnexplained = report.verdict.status == .notReady || report.verdict.unverified.isEmpty
       return entry.first.isPresumed && isUnexplained
@@ -221,7 +221,7 @@ extension FindingLabel {
 
 extension [FindingLabel] {
   /// Lists the first few problems as a Markdown phrase, naming each problem once.
-  func phrase(limit: Int = 3) -> String {
+  package func phrase(limit: Int = 3) -> String {
     let problems = groups(by: \.problem).map { alike in
       let others = [String](alike.compactMap(\.subject).uniqued().dropFirst())
       let names = Phrasing.subjects(others, limit: 2, style: MarkdownText.code)

@@ -1,0 +1,58 @@
+import Analysis
+import Knowledge
+import SystemModel
+
+/// A yes-or-no question about named parts of one system. "Yes" is the safe answer. The texts are Markdown.
+package struct ChecklistQuestion: Sendable {
+  /// Where a question comes from, in order of precedence.
+  package enum Origin: Comparable, Sendable {
+    /// A finding to verify, the condition of a result, or a step to implement.
+    case report
+    /// A safeguard that the spec does not mention.
+    case safeguard
+    case rehearsal
+    /// An answer to a question that no longer arises, usually because the spec now answers it.
+    case saved
+  }
+
+  /// The spec lines that record an answer.
+  package struct Declaration: Sendable {
+    /// The keys, each with its value for "yes". If they have none, `example` is a typical value.
+    package let keys: [SpecEdit]
+    package let example: String?
+    /// The value that records "no".
+    package let denial: String?
+
+    package init(keys: [SpecEdit], example: String?, denial: String?) {
+      (self.keys, self.example, self.denial) = (keys, example, denial)
+    }
+  }
+
+  /// The key of the answer, such as `idempotent@operations.pay`.
+  package let id: String
+  package let origin: Origin
+  package let severity: Severity
+  package let title: String
+  package let text: String
+  /// What goes wrong if the answer is no.
+  package let otherwise: String
+  /// The ID of the checklist item that the question covers.
+  package var item: String?
+  /// The fingerprints of the findings that depend on the answer.
+  package var findings: [String] = []
+  /// The number of the proposal's step that the question is about.
+  package var step: Int?
+  package var declaration: Declaration?
+  /// The facts on which an answer relies.
+  package var dependencies: [FactValue] = []
+
+  package init(
+    id: String, origin: Origin, severity: Severity, title: String, text: String, otherwise: String
+  ) {
+    (self.id, self.origin, self.severity) = (id, origin, severity)
+    (self.title, self.text, self.otherwise) = (title, text, otherwise)
+  }
+
+  /// Whether a key of an answers file belongs to a question, and not to an item.
+  package static func isID(_ key: String) -> Bool { key.contains("@") }
+}

@@ -1,0 +1,159 @@
+import Analysis
+import Checklist
+import Design
+import Knowledge
+import Markup
+import ReportBuilder
+import SystemGraph
+import TextFormatting
+
+/// Turns the claims of an analysis, the conditions of its results and the steps of a proposal into
+/// questions.
+struct QuestionWriter {
+  private let checklist: SystemChecklist
+  private let prose: Prose
+
+  private var analysis: Analysis { checklist.analysis }
+  private var isProposal: Bool { checklist.plan != nil }
+
+  init(_ checklist: SystemChecklist) {
+    (self.checklist, prose) = (checklist, Prose(checklist.analysis))
+  }
+
+  /// The questions, the riskiest first. Every item has at least one.
+  ///
+  /// - Parameter answered: The IDs of the questions that have a saved answer.
+  func questions(keeping answered: Set<String>) -> [ChecklistQuestion] {
+    let claims = analysis.preparedClaims(keeping: answered)
+    // The steps of a proposal already include the safeguards that its findings presume to be missing.
+    let own = claims.filter { !isProposal || $0.findings.isEmpty }.map(question)
+    var all = own + conditions + (isProposal ? steps : outlines)
+    let covered = Set(all.compactMap(\.item))
+    all += checklist.items.map(fallback).filter {
+      !covered.contains($0.item ?? "") || answered.contains($0.id)
+    }
+    return all.sorted { ($1.severity, $0.origin) < ($0.severity, $1.origin) }
+  }
+
+  private func name(_ subject: Subject) -> String {
+    subject.kind == .system ? "the system" : MarkdownText.code(subject.name)
+  }
+
+  private func rehearsal(of failure: String) -> String {
+    isProposal
+      ? "Before launch, will the team rehearse \(failure)?" : "Has the team rehearsed \(failure)?"
+  }
+
+  /// Puts a question that starts with "Does" or "Do" into the future tense for a proposal.
+  private func inTense(_ question: String) -> String {
+    guard isProposal, let verb = ["Does ", "Do "].first(where: question.hasPrefix) else {
+      return question
+    }
+    return "Will " + question.dropFirst(verb.count)
+  }
+
+  private func question(_ prepared: PreparedClaim) -> ChecklistQuestion {
+    let (claim, finding) = (prepared.source?.claim, prepared.findings.first)
+    let bindings = analysis.facts.bindings(prepared.subject)
+    let text = claim.map {
+      $0.isRehearsal
+        ? rehearsal(of: prose.part($0.text, bindings)) : inTense(prose.full($0.text, bindings))
+    }
+    let title = finding?.label.problem ?? claim?.title ?? prepared.source?.item.title ?? ""
+    var question = ChecklistQuestion(
+      id: prepared.id,
+      origin: finding != nil ? .report : claim?.isRehearsal == true ? .rehearsal : .safeguard,
+      severity: prepared.findings.map(\.rule.severity).max() ?? claim?.severity ?? .low,
+      title: MarkdownText.fragment(title)
+        + (prepared.step.map { ", at the step \(MarkdownText.code($0))" } ?? ""),
+      text: text ?? generalQuestion(prepared),
+      otherwise: finding.map(prose.consequence) ?? claim.map { prose.full($0.otherwise, bindings) }
+        ?? "")
+    question.item =
+      prepared.source?.item.id
+      ?? checklist.items.first { item in
+        finding.map { item.item.isContradicted(by: $0.rule) } == true
+      }?.item.id
+    (question.findings, question.dependencies) = (
+      prepared.findings.map(\.fingerprint), prepared.dependencies
+    )
+    if !isProposal, !prepared.keys.isEmpty {
+      question.declaration = .init(
+        keys: prepared.keys, example: claim?.example, denial: claim?.ifNo)
+    }
+    return question
+  }
+
+  /// The question for a presumption that the knowledge has no claim for.
+  private func generalQuestion(_ prepared: PreparedClaim) -> String {
+    guard let presumption = prepared.findings.first?.presumption else { return "" }
+    if let inferred = presumption.inferred {
+      return "Can \(name(prepared.subject)) do without \(MarkdownText.code(inferred.text))?"
+    }
+    let line = prepared.keys.first?.text ?? presumption.settledBy
+    return
+      "Does \(name(prepared.subject)) have a safeguard that \(MarkdownText.fragment(presumption.does))"
+      + (line.isEmpty ? "?" : ", such as \(MarkdownText.code(line))?")
+  }
+
+  /// One question for each condition of a result that is "met if".
+  private var conditions: [ChecklistQuestion] {
+    let load = analysis.loadDependency
+    return analysis.requirements.stated.filter { $0.status == .metIf }.groups(by: \.reason).map {
+      alike in
+      let path = alike[0].path.joined(separator: ".")
+      let owner = alike[0].owner.map { " for \(MarkdownText.code($0))" } ?? ""
+      var question = ChecklistQuestion(
+        id: "condition@\(path)", origin: .report, severity: .medium,
+        title: "Condition of a requirement",
+        text: "\(isProposal ? "Can you ensure" : "Is it true") that \(alike[0].reason)?",
+        otherwise: "The requirement \(MarkdownText.code(alike[0].text))\(owner) is not met.")
+      question.dependencies = [FactValue(path: path, value: alike[0].text)] + load
+      return question
+    }
+  }
+
+  /// One question for each protocol that an existing system names under `outline`.
+  private var outlines: [ChecklistQuestion] {
+    analysis.outlines.all.map(\.subject).groups(by: \.path).map { alike in
+      ChecklistQuestion(
+        id: "outline@\(alike[0].path)", origin: .report, severity: .high,
+        title: "Outlined protocol",
+        text:
+          "Does \(name(alike[0])) implement every step of the protocol that its `outline` names?",
+        otherwise: "The results that are marked \"to implement\" do not hold.")
+    }
+  }
+
+  /// One question for each step of a proposal, about the test that shows that it is done.
+  private var steps: [ChecklistQuestion] {
+    (checklist.plan?.steps ?? []).compactMap { step, choice in
+      guard let test = step.test else { return nil }
+      var question = ChecklistQuestion(
+        id:
+          "step@\(MarkdownText.plain(step.title).lowercased().split { !$0.isLetter && !$0.isNumber }.joined(separator: "-"))",
+        origin: .report, severity: .high, title: "Step \(step.number) of the proposal",
+        text: "\(step.title). Will a test show that \(test)?",
+        otherwise: "A fault in this step goes unnoticed, and the proposal's results no longer hold."
+          + (choice?.problem.map { " \(Sentences.first($0))" } ?? ""))
+      (question.step, question.item) = (step.number, choice?.checklist.first?.items.first)
+      return question
+    }.groups(by: \.id).map { $0[0] }
+  }
+
+  /// The question for an item that has no claim about this system.
+  private func fallback(_ prepared: PreparedItem) -> ChecklistQuestion {
+    let (item, exercise) = (prepared.item, prepared.exercises.first)
+    var question = ChecklistQuestion(
+      id: "\(item.id)@system", origin: .rehearsal, severity: .note,
+      title: MarkdownText.fragment(item.title),
+      text: exercise.map { rehearsal(of: "this failure for \(name($0.subject))") }
+        ?? "Is the system safe from this failure? \(MarkdownText.sentence(item.otherwise))",
+      otherwise: exercise.map {
+        "Nothing confirms the expected behavior: \(Sentences.first(prose.full($0.expects)))"
+      }
+        ?? "The spec omits a part that this failure affects.")
+    (question.item, question.dependencies) = (item.id, prepared.dependencies)
+    return question
+  }
+}

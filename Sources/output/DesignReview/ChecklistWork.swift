@@ -1,0 +1,44 @@
+import Parallel
+import ReportModel
+
+/// Places the checklist's gaps in the plan. A gap joins the steps that already call for its work, and
+/// otherwise gets a step of its own after the others.
+struct ChecklistWork {
+  typealias Gap = Review.Checklist.Gap
+
+  /// Each gap with the indices of its steps.
+  let placed: [(gap: Gap, steps: [Int])]
+  /// The gaps that have a step of their own.
+  let added: [Gap]
+
+  init(_ gaps: [Gap], in steps: [ReportedStep]) {
+    var added: [Gap] = []
+    placed = gaps.map { gap in
+      let own = steps.indices.filter { index in
+        gap.step == index + 1
+          || steps[index].findings.contains { gap.findings.contains($0.fingerprint) }
+      }
+      if own.isEmpty { added.append(gap) }
+      return (gap, own.isEmpty ? [steps.count + added.count - 1] : own)
+    }
+    self.added = added
+  }
+
+  /// The indices of the steps of the gaps that meet a condition.
+  func steps(where condition: (Gap) -> Bool = { _ in true }) -> [Int] {
+    Set(placed.filter { condition($0.gap) }.flatMap(\.steps)).sorted()
+  }
+
+  /// The result with each answer, owner and date in the step that it joins.
+  func joining(_ result: ReportResult) -> ReportResult {
+    var (result, plan) = (result, result.plan.value)
+    for (gap, indices) in placed {
+      for index in indices where plan.steps.indices.contains(index) {
+        plan.steps[index].answers.append("**From the checklist.** \(gap.answer) \(gap.assignment)")
+        if gap.confirmsFindings { plan.steps[index].toVerify = nil }
+      }
+    }
+    result.plan = Once { [plan] in plan }
+    return result
+  }
+}
