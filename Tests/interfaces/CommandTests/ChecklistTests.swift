@@ -23,7 +23,6 @@ import TestScale
     (try? String(
       contentsOf: Tool.root.appending(path: "templates/systems/order-platform.yaml"),
       encoding: .utf8)) ?? ""
-  private static let count = 23
 
   private var answers: String {
     (try? String(contentsOfFile: answersPath, encoding: .utf8)) ?? ""
@@ -41,16 +40,14 @@ import TestScale
     text.components(separatedBy: "\n    answer: ").count - 1
   }
 
-  /// The 1-based positions of the open items.
-  private func open() throws -> [Int] {
-    try items().enumerated().compactMap {
-      $0.element["open"] as? Bool == true ? $0.offset + 1 : nil
-    }
-  }
+  /// The answer "partly", without a note, an owner or a date.
+  private let partly = "p\n\n\n"
 
-  /// An answer's key, and the replies to the questions that follow it.
-  private func keys(_ key: String, for item: [String: Any]) -> String {
-    key + (key == "n" ? "\n\n" : key != "p" && item["shows"] as? String == "no" ? "Tested\n" : "")
+  /// The number of questions that a walk announces.
+  private func questionCount(of walk: PseudoTerminal) throws -> Int {
+    try walk.expect("first.")
+    return try #require(
+      walk.output.firstMatch(of: /(\d+) questions are/).flatMap { Int($0.1) })
   }
 
   private func items() throws -> [[String: Any]] {
@@ -61,61 +58,54 @@ import TestScale
 
   // MARK: Terminal
 
-  @Test
-  func `a walk can be quit and resumed, and a spec change marks answers as stale`()
-    throws
-  {
-    let asked = try open().count
-    #expect(asked > 20)
-    let all = try items()
+  @Test func `a walk can be quit and resumed`() throws {
     let first = try terminal()
-    for number in 1...5 {
-      try first.expect("== \(number)/\(Self.count) ")
+    let count = try questionCount(of: first)
+    for number in 1...3 {
+      try first.expect("== \(number)/\(count) ")
       try first.expect("> ")
-      first.send(keys(number % 2 == 0 ? "n" : "y", for: all[number - 1]))
+      first.send(partly)
     }
-    try first.expect("== 6/\(Self.count) ")
+    try first.expect("== 4/\(count) ")
     first.send("q")
-    try first.expect("3 yes, 2 no")
+    try first.expect("\(count - 3) questions without a current answer.")
     #expect(try first.end() == 0)
     #expect(first.isRestored)
-    #expect(answerCount(answers) == 5)
+    #expect(answerCount(answers) == 3)
 
     let second = try terminal()
-    for number in try open() {
-      try second.expect("== \(number)/\(Self.count) ")
+    #expect(try questionCount(of: second) == count - 3)
+    for number in 1...count - 3 {
+      try second.expect("== \(number)/")
       try second.expect("> ")
-      second.send(keys(["y", "p", "n", "x"][number % 4], for: all[number - 1]))
+      second.send(partly)
     }
-    try second.expect("Answers:")
+    try second.expect("Next: dsdesign review")
     #expect(try second.end() == 0)
-    #expect(answerCount(answers) == asked)
-
-    let changed = Self.starter.replacing(
-      "timeout: 30s, fencing: none", with: "timeout: 30s, fencing: stonith")
-    try changed.write(toFile: design, atomically: true, encoding: .utf8)
-    let third = try terminal()
-    try third.expect("== 1/\(Self.count) ")
-    try third.expect("Your answer: yes (2026-11-24)")
-    try third.expect("Stale: ")
-    try third.expect("stores.orders-db.finding.unfenced-automatic-failover")
-    try third.expect("high")
-    third.send("q")
-    #expect(try third.end() == 0)
-    let list = try Tool.run("checklist", design, "--list", "--today", "2026-11-24")
-    #expect(list.output.contains("(`leader-fails`) | no | yes |  |  | **stale**"))
+    #expect(answerCount(answers) == count)
+    #expect(
+      try Tool.run("checklist", design, "--non-interactive", "--fail-on", "unanswered").code == 0)
   }
 
-  @Test func `a contradicted answer needs a reason, and no asks for an owner and a date`() throws {
+  @Test func `a stale answer to an item is asked again, and a contradicted one needs a reason`()
+    throws
+  {
+    _ = try Tool.run("checklist", design, "--today", "2026-11-24", input: "y\n")
+    try Self.starter.replacing(
+      "timeout: 30s, fencing: none", with: "timeout: 30s, fencing: stonith"
+    )
+    .write(toFile: design, atomically: true, encoding: .utf8)
+    let list = try Tool.run("checklist", design, "--list", "--today", "2026-11-24")
+    #expect(list.output.contains("(`leader-fails`) | no | yes |  |  | **stale**"))
     let walk = try terminal()
-    try walk.expect("> ")
+    walk.send(String(repeating: "s", count: try questionCount(of: walk) - 1))
+    try walk.expect("Your answer: yes (2026-11-24)")
+    try walk.expect("stores.orders-db.finding.unfenced-automatic-failover")
     walk.send("y")
     try walk.expect("The spec contradicts this answer.")
     walk.send("\n")
-    try walk.expect("== 1/")
-    #expect(answers.isEmpty)
-    walk.send("no\nplatform\n2027-01-31\nq")
-    try walk.expect("Next: dsdesign checklist")
+    try walk.expect("Stale: ")
+    walk.send("no\n\nplatform\n2027-01-31\n")
     #expect(try walk.end() == 0)
     #expect(
       answers.contains("answer: no\n") && answers.contains("owner: platform\n")
@@ -125,30 +115,31 @@ import TestScale
   @Test func `typing yes in full saves no note`() throws {
     let walk = try terminal("--item", "something-expires")
     try walk.expect("> ")
-    walk.send("yes\nq")
+    walk.send("yes\n\nq")
     #expect(try walk.end() == 0)
     #expect(answerCount(answers) == 1 && !answers.contains("    note:"))
   }
 
-  @Test func `Enter after an answer does not skip the next item`() throws {
+  @Test func `Enter after an answer does not skip the next question`() throws {
     let walk = try terminal()
     try walk.expect("> ")
-    walk.send("p\np\n\nq")
+    walk.send(partly + "\n" + partly + "\n\nq")
     #expect(try walk.end() == 0)
-    #expect(try items().prefix(3).map { $0["open"] as? Bool } == [false, false, true])
+    #expect(answerCount(answers) == 2)
     #expect(walk.output.contains("== 4/") && !walk.output.contains("== 5/"))
   }
 
-  @Test(arguments: ["leader-fails", "hot-key"])
-  func `an owner and a note that follow an answer belong to the answered item`(item: String) throws
-  {
-    let walk = try terminal("--item", item)
+  @Test func `a note and an owner belong to the question on the screen`() throws {
+    let walk = try terminal("--item", "something-expires")
     try walk.expect("> ")
-    walk.send("poAda\neAsk the DBA\nq")
+    walk.send(partly)
+    try walk.expect("== 2/")
+    walk.send("oAda\neAsk the DBA\nq")
     #expect(try walk.end() == 0)
-    #expect(answerCount(answers) == 1 && !answers.contains("network-splits"))
-    #expect(answers.contains("\n  \(item):\n    answer: partly\n"))
-    #expect(answers.contains("owner: Ada\n") && answers.contains("note: Ask the DBA\n"))
+    #expect(answers.contains("\"expiry-alerts@system\":\n    answer: partly\n"))
+    #expect(
+      answers.contains(
+        "\"idempotent@operations.place-order\":\n    owner: Ada\n    note: Ask the DBA\n"))
   }
 
   @Test func `moving lines in the spec does not make answers stale`() throws {
@@ -163,16 +154,13 @@ import TestScale
     let walk = try terminal()
     try walk.expect("> ")
     walk.send("eAsk the DBA\u{7F}\u{7F}\u{7F}team: \u{1F50D} who?\n")
-    try walk.expect("Saved for ")
-    try walk.expect(": note")
+    try walk.expect("Saved: note")
     walk.send("oAda\n")
-    try walk.expect("Saved for ")
-    try walk.expect(": owner")
+    try walk.expect("Saved: owner")
     walk.send("d31.12.\n")
     try walk.expect("is not a date")
     walk.send("\u{15}2026-12-31\n")
-    try walk.expect("Saved for ")
-    try walk.expect(": due")
+    try walk.expect("Saved: due")
     walk.send("oEve\u{1B}")
     try walk.expect("> ")
     walk.send("p")
@@ -181,14 +169,13 @@ import TestScale
     try walk.expect("Your answer: partly (2026-11-24) · owner Ada · due 2026-12-31")
     try walk.expect("Note: Ask the team: \u{1F50D} who?")
     walk.send("u")
-    try walk.expect("Saved for ")
-    try walk.expect(": no answer")
+    try walk.expect("Saved: no answer")
     walk.send("q")
     #expect(try walk.end() == 0)
     #expect(
       answers.contains(
         "    note: \"Ask the team: \u{1F50D} who?\"\n    owner: Ada\n    due: 2026-12-31\n"))
-    #expect(!answers.contains("rests_on:\n  leader-fails"))
+    #expect(!answers.contains("relies_on:\n  "))
   }
 
   @Test(arguments: [SIGINT, SIGTERM, SIGQUIT, SIGHUP].prefix(scaled(4)))
@@ -197,7 +184,7 @@ import TestScale
   {
     let walk = try terminal()
     try walk.expect("> ")
-    walk.send("p")
+    walk.send(partly)
     try walk.expect("== 2/")
     try walk.expect("> ")
     walk.send("eHalf a thou")
@@ -213,7 +200,7 @@ import TestScale
   func `a terminal hangup loses no answers`() throws {
     let walk = try terminal()
     try walk.expect("> ")
-    walk.send("n\n\n")
+    walk.send(partly)
     try walk.expect("== 2/")
     walk.hangUp()
     #expect(try walk.end() != 0)
@@ -228,7 +215,7 @@ import TestScale
     try walk.expect("> ")
     walk.signal(SIGTSTP)
     try walk.expect("== 1/")
-    walk.send("yTested\n")
+    walk.send(partly)
     try walk.expect("== 2/")
     walk.send("q")
     #expect(try walk.end() == 0)
@@ -256,7 +243,7 @@ import TestScale
     throws
   {
     let walk = try terminal("--all", columns: columns)
-    for number in 1...Self.count {
+    for number in 1...(try questionCount(of: walk)) {
       try walk.expect("== \(number)/")
       try walk.expect("> ")
       walk.send("s")
@@ -276,25 +263,25 @@ import TestScale
     return rows.suffix(24).joined(separator: "\n")
   }
 
-  @Test func `the title, the question, the evidence and the keys fit in 24 rows`() throws {
+  @Test func `the title, the question, the risk and the keys fit in 24 rows`() throws {
     let walk = try terminal("--all")
-    for number in 1...Self.count {
+    for number in 1...(try questionCount(of: walk)) {
       // A long note, an unknown key and the help must not push the question off the screen.
       let note = "e" + String(repeating: "a long note ", count: 60) + "\n"
       for keys in number == 1 ? [note, "z", "?q", "s"] : ["s"] {
         let shown = try screen(of: walk)
-        #expect(shown.contains("== \(number)/") && shown.contains("The spec shows: "), "\(shown)")
+        #expect(shown.contains("== \(number)/") && shown.contains("Risk: "), "\(shown)")
         walk.send(keys)
       }
     }
     #expect(try walk.end() == 0)
   }
 
-  @Test func `an item shows the model checker's results, and its details show the trace`() throws {
+  @Test func `the details of a question show its trace`() throws {
     let walk = try terminal("--item", "message-duplicated")
-    #expect(try screen(of: walk).contains("Model checker: at-most-once is violated for ship-order"))
+    try walk.expect("> ")
     walk.send("i    ")
-    try walk.expect("Non-idempotent consumer in ship-order")
+    try walk.expect("- A client calls place-order.")
     try walk.expect("Game day")
     #expect(answers.isEmpty)
   }
@@ -302,15 +289,15 @@ import TestScale
   @Test func `concurrent edits to the answers file are preserved, including comments`() throws {
     let walk = try terminal()
     try walk.expect("> ")
-    walk.send("yTested\n")
+    walk.send(partly)
     try walk.expect("== 2/")
     let edited = answers.replacing(
-      "    answer: yes", with: "    # seen on Monday\n    answer: no\n    ticket: OPS-7")
+      "    answer: partly", with: "    # seen on Monday\n    answer: no\n    ticket: OPS-7")
     try edited.write(toFile: answersPath, atomically: true, encoding: .utf8)
-    walk.send("p")
+    walk.send(partly)
     try walk.expect("== 3/")
     walk.send("q")
-    try walk.expect("1 partly, 1 no")
+    try walk.expect("No (no owner")
     #expect(try walk.end() == 0)
     #expect(answers.contains("    # seen on Monday\n    answer: no\n    ticket: OPS-7\n"))
   }
@@ -321,7 +308,7 @@ import TestScale
   {
     let walk = try terminal()
     try walk.expect("> ")
-    walk.send("yTested\n")
+    walk.send(partly)
     try walk.expect("== 2/")
     let good = answers
     try "answers: [".write(toFile: answersPath, atomically: true, encoding: .utf8)
@@ -329,7 +316,7 @@ import TestScale
     try walk.expect("Not saved.")
     #expect(answers == "answers: [")
     try good.write(toFile: answersPath, atomically: true, encoding: .utf8)
-    walk.send("p")
+    walk.send(partly)
     try walk.expect("== 3/")
     walk.send("q")
     #expect(try walk.end() == 0)
@@ -369,6 +356,14 @@ import TestScale
   }
 
   // MARK: Piped input
+
+  @Test func `a piped item shows the model checker's results and the trace`() throws {
+    let text = try Tool.run("checklist", design, "--item", "message-duplicated", input: "q\n")
+      .output
+    #expect(text.contains("== 4/23 Duplicate messages"))
+    #expect(text.contains("Model checker: at-most-once is violated for ship-order"))
+    #expect(text.contains("Non-idempotent consumer in ship-order"))
+  }
 
   @Test func `piped lines answer the items in order`() throws {
     let outcome = try Tool.run(

@@ -81,10 +81,10 @@ import Testing
     let target = try folder.file("target.yaml", try Tool.run("design", Self.starter).output)
     func suggestions(_ path: String) throws -> [Substring] {
       try Tool.run("checklist", path, "--list").output.split(separator: "\n")
-        .filter { $0.hasPrefix("| ") }
+        .prefix { $0 != "## Questions" }.filter { $0.hasPrefix("| ") }
     }
     #expect(try suggestions(Self.starter).count > 20)
-    // The proposal has the same questions, and answers them with planned work.
+    // The proposal has the same items, and answers them with planned work.
     #expect(try suggestions(Self.starter).count == suggestions(target).count)
     let review = try Tool.run("review", Self.starter).output
     #expect(review.contains("Amazon RDS for PostgreSQL") && review.contains("`\(Self.starter)`"))

@@ -79,7 +79,7 @@ import Testing
     _ = try folder.file("notes.yaml", spec)
     let outcome = try review("notes.yaml --adr-dir adr")
     #expect(outcome.errors.contains("0 new records"))
-    #expect(outcome.output.contains(/Answer the \d+ open items/))
+    #expect(outcome.output.contains(/Answer the \d+ open questions/))
   }
 
   @Test func `an alternative that cannot be read stops the review`() throws {

@@ -1,0 +1,209 @@
+import Foundation
+import Testing
+
+/// The questions about one system, and the effect of their answers on the spec and the review.
+@Suite struct ChecklistQuestionTests {
+  private let folder: TemporaryFolder
+  private let path: String
+
+  private static let shop = """
+    dsdesign: 1
+    system: {name: Shop}
+    topology: {regions: {eu: {zones: [a, b, c]}}}
+    services:
+      api: {instances: 4, runs_in: [eu/a, eu/b]}
+      mail: {external: true, idempotency_keys: true}
+    stores:
+      db: {product: postgresql, replicas: [eu/a, eu/b], failover: {mode: automatic, fencing: stonith}}
+      jobs: {product: sqs, replicas: [eu]}
+    data:
+      pages: {store: db, class: content}
+    operations:
+      edit: {service: api, rate: 10/s, writes: [pages], publishes: {Edited: {to: jobs, via: outbox}}}
+      view: {service: api, rate: 100/s, reads: [pages]}
+      notify: {service: api, consumes: {Edited: jobs}, calls: [mail]}  # sends mail
+
+    """
+
+  init() throws {
+    folder = try TemporaryFolder()
+    path = try folder.file("shop.yaml", Self.shop)
+  }
+
+  private var spec: String { (try? String(contentsOfFile: path, encoding: .utf8)) ?? "" }
+
+  private func list(_ key: String, of spec: String? = nil) throws -> [[String: Any]] {
+    let output = try Tool.run("checklist", spec ?? path, "--list", "--format", "json").output
+    let document = try JSONSerialization.jsonObject(with: Data(output.utf8)) as? [String: Any]
+    return try #require(document?[key] as? [[String: Any]])
+  }
+
+  private func ids(_ entries: [[String: Any]], where flag: String) -> [String] {
+    entries.filter { $0[flag] as? Bool == true }.compactMap { $0["id"] as? String }
+  }
+
+  /// Presses keys at the first question of an item, and quits. Returns the screen as one line.
+  @discardableResult private func walk(_ item: String, _ keys: String) throws -> String {
+    let walk = try PseudoTerminal(["checklist", path, "--item", item, "--today", "2026-11-24"])
+    try walk.expect("> ")
+    walk.send(keys + "q")
+    try walk.expect("Next: ")
+    #expect(try walk.end() == 0)
+    return walk.output.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+  }
+
+  private func review() throws -> String {
+    try Tool.run("review", path, "--evidence", "none", "--today", "2026-11-24").output
+  }
+
+  private func replace(_ old: String, with new: String) throws {
+    try #require(spec.contains(old))
+    try spec.replacing(old, with: new).write(toFile: path, atomically: true, encoding: .utf8)
+  }
+
+  @Test(arguments: [
+    "templates/systems/order-platform.yaml", "templates/systems/iot-telemetry.yaml",
+    "templates/systems/requirements.yaml", "Examples/tickets.yaml",
+  ])
+  func `a system gets a few yes-or-no questions, which cover the eight failures`(spec: String)
+    throws
+  {
+    let (questions, items) = (try list("questions", of: spec), try list("items", of: spec))
+    let asked = questions.filter { $0["required"] as? Bool == true }
+    #expect((8...12).contains(asked.count))
+    for text in asked.compactMap({ $0["question"] as? String }) {
+      #expect(
+        text.contains(/(^|\. )(Do|Does|Has|Is|Can|Will|Before launch, will) [^?]+\?$/), "\(text)")
+    }
+    for item in items {
+      #expect(questions.contains { $0["item"] as? String == item["id"] as? String })
+    }
+    for item in items.prefix(8)
+    where !asked.contains(where: { $0["item"] as? String == item["id"] as? String }) {
+      #expect(
+        ["yes", "no", "not applicable"].contains(item["shows"] as? String), "\(item["id"] ?? "")")
+    }
+  }
+
+  @Test func `the questions name the external service`() throws {
+    let texts = try list("questions").compactMap { $0["question"] as? String }
+    #expect(texts.contains("Does notify send an idempotency key to mail?"))
+    #expect(texts.contains("Does notify have a timeout on its calls to mail?"))
+  }
+
+  @Test func `a yes is written into the spec, with a backup, and closes its finding`() throws {
+    #expect(try review().contains("(to verify)"))
+    let screen = try walk("message-duplicated", "yy\n")
+    #expect(screen.contains("operations.notify.idempotent: true It closes "))
+    #expect(screen.contains("The verdict now"))
+    #expect(spec == Self.shop.replacing("calls: [mail]}", with: "calls: [mail], idempotent: true}"))
+    #expect(try String(contentsOfFile: path + ".bak", encoding: .utf8) == Self.shop)
+    #expect(try !review().contains("redelivery-repeats-the-effect"))
+  }
+
+  @Test func `a yes that is not written leaves the spec and the finding`() throws {
+    #expect(try walk("message-duplicated", "yn\n\n").contains("Still open until "))
+    #expect(spec == Self.shop)
+    let text = try review()
+    #expect(
+      text.contains("redelivery-repeats-the-effect")
+        && text.contains("1 checklist answer has no evidence."))
+  }
+
+  @Test func `a wrong value is asked for again`() throws {
+    #expect(try walk("node-slow", "ysoon\n3s\ny\n").contains("Not written: "))
+    #expect(spec.contains("call_timeout: 3s"))
+  }
+
+  @Test func `a spec that changed during the walk is not overwritten`() throws {
+    let walk = try PseudoTerminal(["checklist", path, "--item", "message-duplicated"])
+    try walk.expect("> ")
+    try replace("# sends mail", with: "# sends news")
+    walk.send("yy\n\nq")
+    try walk.expect("Not written: ")
+    #expect(try walk.end() == 0)
+    #expect(spec == Self.shop.replacing("# sends mail", with: "# sends news"))
+  }
+
+  @Test(arguments: ["y", "n"])
+  func `a no joins the step of its finding, until the spec shows the fix`(writes: String) throws {
+    try walk("message-duplicated", "n\(writes)\n\nAda\n2027-01-31\n")
+    let text = try review()
+    #expect(
+      text.contains("**From the checklist.** ") && text.contains("Owner: Ada, due: 2027-01-31."))
+    #expect(!text.contains("### From the checklist") && !text.contains("The checklist adds"))
+    #expect(try Tool.run("checklist", path, "--non-interactive", "--fail-on", "negative").code == 1)
+    try Self.shop.replacing("calls: [mail]}", with: "calls: [mail], idempotent: true}")
+      .write(toFile: path, atomically: true, encoding: .utf8)
+    #expect(try Tool.run("checklist", path, "--non-interactive", "--fail-on", "negative").code == 0)
+  }
+
+  @Test func `not applicable needs a reason on a terminal, and is counted if it is piped`() throws {
+    try walk("node-slow", "x\n")
+    #expect(try list("questions").allSatisfy { !($0["answer"] is String) })
+    let open = ids(try list("items"), where: "open").count
+    _ = try Tool.run("checklist", path, input: String(repeating: "x\n", count: 23))
+    let text = try review()
+    #expect(text.contains("\(open) checklist answers have no evidence."))
+    #expect(text.contains("Give a reason for the \(open) answers"))
+    #expect(text.contains("redelivery-repeats-the-effect"))
+  }
+
+  @Test
+  func `an answer becomes stale with its load or its product, and not with an unrelated read`()
+    throws
+  {
+    _ = try Tool.run("checklist", path, "--all", input: String(repeating: "y\n", count: 23))
+    try walk("node-joins", "y\n")
+    func stale() throws -> Set<String> {
+      Set(ids(try list("items") + list("questions"), where: "stale"))
+    }
+    try replace("  view:", with: "  peek: {service: api, rate: 1/s, reads: [pages]}\n  view:")
+    try replace("rate: 100/s", with: "rate: 300/s")
+    #expect(try stale() == [])
+    try replace("rate: 300/s", with: "rate: 2000/s")
+    #expect(
+      try stale() == [
+        "overload", "metastable-failure", "hot-key", "replacement-rehearsed@stores.db",
+      ])
+    try replace("rate: 2000/s", with: "rate: 100/s")
+    try replace("postgresql", with: "mysql")
+    #expect(
+      try stale().isSuperset(of: [
+        "leader-fails", "restore-drill", "replacement-rehearsed@stores.db",
+      ]))
+    #expect(try stale().isDisjoint(with: ["poison-message", "change-goes-wrong"]))
+  }
+
+  @Test(arguments: ["dynamodb", "spanner", "firestore"])
+  func `a store that its provider replicates is no single node, and its item stays open`(
+    product: String
+  ) throws {
+    try replace(
+      "postgresql, replicas: [eu/a, eu/b], failover: {mode: automatic, fencing: stonith}",
+      with: "\(product), replicas: [eu]")
+    let item = try list("items")[0]
+    let evidence = (item["evidence"] as? [[String: Any]])?.compactMap { $0["text"] as? String }
+    #expect(
+      evidence?.contains("The provider replicates db across zones, and fails over automatically.")
+        == true)
+    #expect(item["shows"] as? String == "yes" && item["open"] as? Bool == true)
+  }
+
+  @Test func `a no to a step of a proposal joins that step, and changes no spec`() throws {
+    let text = """
+      dsdesign: 1
+      system: {name: Seats}
+      data: {seat: {class: inventory}}
+      operations: {hold: {rate: 10/s, reads: [seat], writes: [seat]}}
+      """
+    try text.write(toFile: path, atomically: true, encoding: .utf8)
+    let walk = try PseudoTerminal(["checklist", path])
+    try walk.expect("Step 1 of the proposal")
+    walk.send("n\nAda\n\nq")
+    #expect(try walk.end() == 0)
+    let steps = try review().components(separatedBy: "\n### ")
+    #expect(steps.filter { $0.contains("**From the checklist.**") }.map { $0.prefix(2) } == ["1."])
+    #expect(spec == text)
+  }
+}
