@@ -43,6 +43,8 @@ package struct ChecklistQuestion: Sendable {
   /// The number of the proposal's step that the question is about.
   package var step: Int?
   package var declaration: Declaration?
+  /// The game days for the question's part. If there are none, those of its item apply.
+  package var exercises: [PreparedExercise] = []
   /// The facts on which an answer relies.
   package var dependencies: [FactValue] = []
 

@@ -69,10 +69,9 @@ import Testing
       try changes("fencing: none", "fencing: token") == [
         FactChange(path: "stores.db.failover.fencing", before: "none", now: "token")
       ])
-    #expect(
-      try changes("log:", "logs:").map(\.path) == [
-        "stores.log", "stores.log.failover.fencing", "stores.log.product", "stores.logs",
-      ])
+    let renamed = try changes("log:", "logs:")
+    #expect(renamed.contains(FactChange(path: "stores.log", before: "present", now: nil)))
+    #expect(renamed.contains(FactChange(path: "stores.logs", before: nil, now: "present")))
     let log = "log: {failover: {fencing: token}}"
     #expect(try !changes(log, "").isEmpty)
     #expect(

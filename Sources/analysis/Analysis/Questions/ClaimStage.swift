@@ -18,6 +18,18 @@ package struct PreparedClaim: Sendable {
   /// The name of the operation's step, if the claim is about one.
   package var step: String?
   package var dependencies: [FactValue] = []
+
+  /// The expected behavior and the game day of the claim's item, for this part.
+  package func exercises(in analysis: Analysis) -> [PreparedExercise] {
+    let facts = analysis.facts
+    return (source?.item.looksAt ?? []).filter {
+      $0.subject == subject.kind && $0.when?.evaluate(facts.bindings(subject)).isTrue != false
+    }.map {
+      PreparedExercise(
+        subject: subject, others: [], expects: facts.bind($0.expects, subject),
+        verify: facts.bind($0.verify, subject))
+    }
+  }
 }
 
 /// Finds the claims that a checklist can ask about.

@@ -22,11 +22,8 @@ struct ChecklistPage {
 
   /// The traces and the game day; for a question, only those of its findings and its part.
   func details(for question: ChecklistQuestion?) -> [Paragraph] {
-    let own = prepared.exercises.filter { exercise in
-      question.map { $0.id.hasSuffix("@system") || $0.id.hasSuffix("@\(exercise.subject.path)") }
-        ?? true
-    }
-    return traces(of: question?.findings) + exercises(own)
+    let own = question?.exercises ?? []
+    return traces(of: question?.findings) + exercises(own.isEmpty ? prepared.exercises : own)
   }
 
   /// A heading that gives the answer according to the spec, followed by the evidence in order of

@@ -34,7 +34,8 @@ package struct ChecklistPlan {
     }
     self.report = report
     steps = report.result(.short).plan.value.steps.map { step in
-      (step, target.choices.first { $0.test != nil && $0.test == step.test })
+      let alike = target.choices.filter { $0.test != nil && $0.test == step.test }
+      return (step, alike.first { step.title.contains(MarkdownText.code($0.subject)) })
     }
     let all = target.choices.flatMap { choice in
       let texts = choice.fix == nil ? choice.checklist : choice.steps.map { (text: $0, items: []) }

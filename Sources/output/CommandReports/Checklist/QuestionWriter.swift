@@ -77,6 +77,14 @@ struct QuestionWriter {
     (question.findings, question.dependencies) = (
       prepared.findings.map(\.fingerprint), prepared.dependencies
     )
+    question.exercises = prepared.exercises(in: analysis)
+    // A pattern of the proposal can already include the safeguard.
+    question.step =
+      checklist.plan?.steps.first { _, choice in
+        claim?.isRehearsal == false && choice?.subject == prepared.subject.name
+          && (choice?.outline != nil
+            || choice?.checklist.contains { $0.items.contains(question.item ?? "") } == true)
+      }?.step.number
     if !isProposal, !prepared.keys.isEmpty {
       question.declaration = .init(
         keys: prepared.keys, example: claim?.example, denial: claim?.ifNo)
