@@ -101,6 +101,12 @@ import Testing
     #expect(try !review().contains("redelivery-repeats-the-effect"))
   }
 
+  @Test func `an answer that is in the spec cannot be reversed in the answers file alone`() throws {
+    #expect(
+      try walk("message-duplicated", "yy\nbn").contains("To change the answer, edit the spec."))
+    #expect(try list("questions").compactMap { $0["answer"] as? String } == ["yes"])
+  }
+
   @Test func `a yes that is not written leaves the spec and the finding`() throws {
     #expect(try walk("message-duplicated", "yn\n\n").contains("Still open until "))
     #expect(spec == Self.shop)
@@ -164,13 +170,13 @@ import Testing
     try replace("rate: 300/s", with: "rate: 2000/s")
     #expect(
       try stale() == [
-        "overload", "metastable-failure", "hot-key", "replacement-rehearsed@stores.db",
+        "overload", "metastable-failure", "hot-key", "replacement-drill@stores.db",
       ])
     try replace("rate: 2000/s", with: "rate: 100/s")
     try replace("postgresql", with: "mysql")
     #expect(
       try stale().isSuperset(of: [
-        "leader-fails", "restore-drill", "replacement-rehearsed@stores.db",
+        "leader-fails", "restore-drill", "replacement-drill@stores.db",
       ]))
     #expect(try stale().isDisjoint(with: ["poison-message", "change-goes-wrong"]))
   }

@@ -95,6 +95,11 @@ struct TerminalWalk {
   /// appears.
   private mutating func answer(_ answer: ChecklistAnswer, on card: ChecklistCard) {
     let question = (session.walk.current as? QuestionEntry)?.question
+    guard question?.origin != .saved else {
+      notice = session.screen.wrapped(
+        "The spec now answers this question. To change the answer, edit the spec.")
+      return
+    }
     let isDismissal = answer == .yes || answer == .notApplicable
     let objection =
       (isDismissal ? card.objection : nil)
