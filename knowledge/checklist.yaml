@@ -5,8 +5,8 @@
 # could answer the question. If `rules` lists a property of the model checker, the item also shows its checks.
 #
 # `claims` are the yes-or-no questions of a walk on a terminal. Each has an `ask` that starts with "Does" or "Do", or a
-# failure to `rehearse`, and says what goes wrong `otherwise`. It is asked for each finding to verify whose presumption or
-# settling key is in `settles`, and for the most important subject for which `when` holds, ranked by `severity`.
+# failure to test in a `drill`, and says what goes wrong `otherwise`. It is asked for each finding to verify whose
+# presumption or settling key is in `settles`, and for the most important subject for which `when` holds.
 # `key` records the answer in the spec, with `if_yes` or a value like `example`, or with `if_no`. For a violation, the
 # model checker supplies the key. Every walk covers the items with `always_covered`, and a tenfold load makes an answer
 # to one with `depends_on_load` stale.
@@ -139,11 +139,11 @@
       key: .fencing
       if_yes: token
       if_no: none
-    - id: failover-rehearsed
+    - id: failover-drill
       for: store
       when: ["!(store.role in ['cache', 'blob']) && !store.in_process", size(store.operations) > 0]
       unless: known(store.failover_tested) && store.failover_tested < duration('8784h')
-      rehearse:
+      drill:
         - if: store.nodes == 1 && store.zone_loss_stops
           say: the loss of the only {store.name} node, and its recovery
         - if: store.nodes == 1
@@ -271,15 +271,15 @@
             are lost when the partition heals.
   always_covered: true
   claims:
-    - id: region-partition-rehearsed
+    - id: region-partition-drill
       for: store
       when: store.region_count > 1
-      rehearse: a network partition between the {store.name} replicas in {names(store.regions)}
+      drill: a network partition between the {store.name} replicas in {names(store.regions)}
       otherwise: Both sides can accept writes that conflict, or neither side can serve requests.
-    - id: partition-rehearsed
+    - id: partition-drill
       for: operation
       when: size(operation.stores) > 0
-      rehearse: a network partition that separates {operation.name} from {names(operation.stores)}
+      drill: a network partition that separates {operation.name} from {names(operation.stores)}
       otherwise: Requests can hang, or report a failure for a write that was committed.
   otherwise: No operation reads or writes a store.
   sources: [{cite: gl02}, {cite: brewer12}, {cite: alquraishi20}]
@@ -409,10 +409,10 @@
       ask: Does {operation.name} retry or reconcile a call to {names(operation.effect_calls)} that fails or times out?
       otherwise: The call is lost, or takes effect without a record.
       severity: medium
-    - id: lost-response-rehearsed
+    - id: lost-response-drill
       for: operation
       when: operation.is_write || size(operation.calls) > 0
-      rehearse: the loss of a response to {operation.name}, after its work was done
+      drill: the loss of a response to {operation.name}, after its work was done
       otherwise: The caller can give up on work that was done, or wait forever.
   otherwise: No operation writes data or calls a service.
   sources: [{cite: awsjit}, {cite: sre16, at: ch. 22}, {cite: helland07}]
@@ -485,12 +485,12 @@
           say: Does {operation.name} send an idempotency key to {names(operation.effect_calls)}?
         - if: size(operation.effect_calls) > 0
           say: >-
-            Does a repeat of {operation.name} leave {names(operation.writes)} unchanged, and send the same idempotency
+            Does a duplicate {operation.name} request leave {names(operation.writes)} unchanged, and send the same idempotency
             key to {names(operation.effect_calls)}?
         - if: size(operation.writes) > 0
-          say: Does a repeat of {operation.name} leave {names(operation.writes)} unchanged, even if both run concurrently?
-        - say: Does {operation.name} detect a repeat, and skip its work?
-      otherwise: A retry or a redelivery takes effect twice.
+          say: Does a duplicate {operation.name} request leave {names(operation.writes)} unchanged, even if both run concurrently?
+        - say: Does {operation.name} detect a duplicate, and skip its work?
+      otherwise: A retry or a redelivery is applied twice.
       severity: medium
       key: .idempotent
       if_yes: "true"
@@ -499,7 +499,7 @@
       for: service
       settles: [idempotency_keys]
       ask: Does {service.name} ignore a second request with the same idempotency key?
-      otherwise: A retried call takes effect twice.
+      otherwise: A retried call is applied twice.
       if_no: "false"
     - id: callee-read-only
       for: service
@@ -531,10 +531,10 @@
       otherwise: A late retry counts as a new request.
       key: .retries.max_elapsed
       example: 12h
-    - id: duplicate-rehearsed
+    - id: duplicate-drill
       for: operation
       when: operation.is_write || size(operation.effect_calls) > 0
-      rehearse: two identical {operation.name} requests at the same time
+      drill: two identical {operation.name} requests at the same time
       otherwise: Both can pass the check for duplicates, and take effect.
   otherwise: No operation has side effects.
   sources: [{cite: helland07}, {cite: awsjit}]
@@ -625,11 +625,11 @@
       key: .call_timeout
       example: 5s
       if_no: none
-    - id: slow-dependency-rehearsed
+    - id: slow-dependency-drill
       for: operation
       when: size(operation.stores) > 0 || size(operation.calls) > 0
       let: {slow: "size(operation.calls) > 0 ? operation.calls.map(c, c.name) : operation.stores.map(s, s.name)"}
-      rehearse: a tenfold slowdown of {names(slow)}, and its effect on {operation.name}
+      drill: a tenfold slowdown of {names(slow)}, and its effect on {operation.name}
       otherwise: Waiting requests can use up a pool, and slow down unrelated operations.
   otherwise: No operation waits on a dependency.
   sources: [{cite: dean13}, {cite: gunawi18}, {cite: sre16, at: ch. 22}]
@@ -813,11 +813,11 @@
         then run {operation.name}. Readers must see the two in that order.
   always_covered: true
   claims:
-    - id: pause-rehearsed
+    - id: pause-drill
       for: coordination
       when: known(coordination.lease.ttl)
-      rehearse: a pause of the {coordination.name} holder for longer than its lease
-      otherwise: The holder can go on writing after another process has taken over.
+      drill: a pause of the {coordination.name} holder for longer than its lease
+      otherwise: The holder can keep writing after another process has taken over.
     - id: clock-independent
       for: system
       let: {written: "system.data.filter(d, size(d.writers) > 0 && !known(d.timestamps) && !d.is_blob)"}
@@ -881,10 +881,10 @@
     - *unplaced-store
   always_covered: true
   claims:
-    - id: replacement-rehearsed
+    - id: replacement-drill
       for: store
       when: store.nodes != 1 && store.role != 'cache' && !store.in_process
-      rehearse:
+      drill:
         - if: store.is_service
           say: adding or replacing one {store.name} instance under load, as in maintenance by its provider
         - say: the replacement of one {store.name} node under load
@@ -968,11 +968,11 @@
       ask: Does {store.name} sustain the peak load while the caches in front of it are empty?
       otherwise: After a restart or a cache failure, the misses overload it, and the caches cannot refill.
       severity: medium
-    - id: cold-start-rehearsed
+    - id: cold-start-drill
       for: store
       when: store.role != 'cache' && !store.in_process
       unless: known(store.full_restart_tested) && store.full_restart_tested < duration('8784h')
-      rehearse:
+      drill:
         - if: store.is_service
           say: a simultaneous restart of everything that uses {store.name}
         - say: a simultaneous restart of all {store.name} nodes and their clients
@@ -1060,10 +1060,10 @@
       when: size(operation.calls) > 0 && !known(operation.retries.attempts)
       ask: Does {operation.name} limit its retries to {names(operation.calls)}, and back off between them?
       otherwise: Retries multiply the load on a dependency that is already failing.
-    - id: errors-rehearsed
+    - id: errors-drill
       for: operation
       when: size(operation.stores) > 0
-      rehearse: ten minutes in which {names(operation.stores)} {pick(operation.stores, 'rejects', 'reject')} every {operation.name} request
+      drill: ten minutes in which {names(operation.stores)} {pick(operation.stores, 'rejects', 'reject')} every {operation.name} request
       otherwise: Retries can multiply the load, and delay the recovery.
   otherwise: No operation calls a dependency.
   sources: [{cite: awsjit}, {cite: bronson21}, {cite: sre16, at: ch. 22}]
@@ -1129,10 +1129,10 @@
       verify: At peak load, stall the store for a minute. Confirm that the backlog and the retries drain without intervention.
   depends_on_load: true
   claims:
-    - id: spike-rehearsed
+    - id: spike-drill
       for: service
       when: service.is_own
-      rehearse: the recovery of {service.name} after five minutes at twice its peak load
+      drill: the recovery of {service.name} after five minutes at twice its peak load
       otherwise: Retries and backlogs can keep it overloaded after the spike has ended.
   otherwise: The spec has no services that you operate.
   sources: [{cite: bronson21}, {cite: huang22}]
@@ -1401,10 +1401,10 @@
       verify: At peak load, stop all {service.name} instances in one zone. The others must handle the load.
     - *unplaced-store
   claims:
-    - id: zone-outage-rehearsed
+    - id: zone-outage-drill
       for: store
       when: store.zone_count > 1 && store.role != 'cache'
-      rehearse: an outage of {store.zones[0]}, with the {store.name} nodes and everything else in it
+      drill: an outage of {store.zones[0]}, with the {store.name} nodes and everything else in it
       otherwise: A dependency in that zone can stop the others, or they can lack the capacity for peak load.
   otherwise: The spec has no services that you operate, and no stores other than caches.
   sources: [{cite: awscell}, {cite: awsstatic}]
@@ -1566,7 +1566,7 @@
       for: store
       settles: [backups]
       ask: Does {store.name} have a backup that a mistaken delete cannot reach?
-      otherwise: Replication copies the delete, and the data is gone.
+      otherwise: Replication copies the delete, and the data is lost.
       key: .backups.taken
       if_yes: "true"
       if_no: "false"
@@ -1687,10 +1687,10 @@
             setting must be restored once the new replicas have caught up.
     - *unplaced-store
   claims:
-    - id: quorum-recovery-rehearsed
+    - id: quorum-recovery-drill
       for: store
       when: store.is_consensus && store.voters > 1
-      rehearse: the recovery of {store.name} after a majority of its voters is destroyed
+      drill: the recovery of {store.name} after a majority of its voters is destroyed
       otherwise: The store stays unavailable while the team works out the procedure.
   otherwise: No replicated store in the spec uses consensus or synchronous replication, other than blob stores.
   sources: [{cite: etcd}]
@@ -1729,7 +1729,7 @@
       for: system
       when: "true"
       ask: Does an alert fire before each certificate or credential expires, and before each disk or quota is full?
-      otherwise: All instances fail at the same moment, and redundancy does not help.
+      otherwise: All instances fail simultaneously, and redundancy does not help.
       severity: medium
   otherwise: Nothing expires or runs out.
   sources: [{cite: sre16, at: ch. 6}]
@@ -1785,10 +1785,10 @@
             and read the data through it: it must report or repair the corruption, not serve it. Then fill its disk: an
             alert must fire first, and writes must stop cleanly.
   claims:
-    - id: full-disk-rehearsed
+    - id: full-disk-drill
       for: store
       when: store.role != 'cache' && !store.in_process && !store.is_service
-      rehearse: a full or corrupt disk on one {store.name} node
+      drill: a full or corrupt disk on one {store.name} node
       otherwise: The node can serve corrupt data, or copy it to healthy replicas.
   otherwise: The spec has no store that must be durable.
   sources: [{cite: protaware18}]
@@ -1919,7 +1919,7 @@
     - id: lost-writes-measured
       for: store
       when: store.role != 'cache' && size(store.writers) > 0
-      rehearse: the destruction of one {store.name} node under load, with a count of the writes that were lost
+      drill: the destruction of one {store.name} node under load, with a count of the writes that were lost
       otherwise: A failover can lose more acknowledged writes than their owner has accepted.
   otherwise: No operation writes to a store that must be durable.
   sources: [{cite: jepsen}, {cite: sre16, at: ch. 26}]
@@ -2068,10 +2068,10 @@
       expects: "{system.name} keeps serving while deployment, discovery or configuration is unavailable."
       verify: Block access to the control plane for an hour. Confirm that requests succeed, and that a failover still works.
   claims:
-    - id: control-plane-rehearsed
+    - id: control-plane-drill
       for: service
       when: service.is_own
-      rehearse: an hour in which {service.name} cannot reach its scheduler, registry or configuration store
+      drill: an hour in which {service.name} cannot reach its scheduler, registry or configuration store
       otherwise: Running instances can stop, or none can start when they are needed most.
   otherwise: The spec has no services that you operate.
   sources: [{cite: awsstatic}]
@@ -2104,10 +2104,10 @@
         must stay within budget, and the alert must identify the key.
   depends_on_load: true
   claims:
-    - id: hot-key-rehearsed
+    - id: hot-key-drill
       for: store
       when: size(store.writers) > 0
-      rehearse: a fifth of the {store.name} load on a single key
+      drill: a fifth of the {store.name} load on a single key
       otherwise: One row or shard saturates, although the store has spare capacity.
   otherwise: The spec declares no sharded store, and no operation writes to a store.
   sources: [{cite: ddb22}]

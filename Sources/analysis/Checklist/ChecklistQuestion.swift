@@ -10,7 +10,7 @@ package struct ChecklistQuestion: Sendable {
     case report
     /// A safeguard that the spec does not mention.
     case safeguard
-    case rehearsal
+    case drill
     /// An answer to a question that no longer arises, usually because the spec now answers it.
     case saved
   }

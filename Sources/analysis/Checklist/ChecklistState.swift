@@ -51,7 +51,7 @@ package struct ChecklistState: Sendable {
         case .safeguard:
           asked.count < (question.severity >= .medium ? Self.limit : Self.usualCount)
             && !answered.contains(question.item ?? "")
-        case .rehearsal, .saved: false
+        case .drill, .saved: false
         }
     }
   }

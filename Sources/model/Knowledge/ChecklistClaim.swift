@@ -12,9 +12,9 @@ package struct ChecklistClaim: Sendable {
   /// The claim is asked for each finding to verify that names one of these: the ID of a presumption,
   /// or the spec key that would rule out a violation.
   package let settles: [String]
-  /// A question that starts with "Does" or "Do", or else the failure to rehearse, as a noun phrase.
+  /// A question that starts with "Does" or "Do", or else the failure to test, as a noun phrase.
   package let text: TextTemplate
-  package let isRehearsal: Bool
+  package let isDrill: Bool
   /// What goes wrong if the claim is false, and how much that matters. A finding has its own.
   package let otherwise: TextTemplate
   package let severity: Severity

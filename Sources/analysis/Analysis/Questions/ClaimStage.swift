@@ -122,7 +122,7 @@ private struct ClaimStage {
       keys: editable(
         lines.map { SpecEdit($0.edit.keys, to: source.claim.ifYes.map(YAMLValue.text)) }),
       dependencies: profiles.dependencies(
-        of: subject, withLoad: source.item.dependsOnLoad || source.claim.isRehearsal))
+        of: subject, withLoad: source.item.dependsOnLoad || source.claim.isDrill))
   }
 
   /// Drops the edits to entries that a blueprint generates, because the user's files do not have them.

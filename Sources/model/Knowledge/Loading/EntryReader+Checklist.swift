@@ -50,24 +50,24 @@ extension EntryReader {
     let fields = fields(
       node, of: "a claim",
       known: [
-        "id", "title", "for", "let", "when", "unless", "settles", "ask", "rehearse", "otherwise",
+        "id", "title", "for", "let", "when", "unless", "settles", "ask", "drill", "otherwise",
         "severity", "key", "if_yes", "if_no", "example",
       ], required: ["id", "for", "otherwise"])
-    if (fields["ask"] == nil) == (fields["rehearse"] == nil) {
-      fail("a claim needs either 'ask' or 'rehearse'", at: node)
+    if (fields["ask"] == nil) == (fields["drill"] == nil) {
+      fail("a claim needs either 'ask' or 'drill'", at: node)
     }
     guard let id = identifier(fields["id"]),
       let subject = word(fields["for"], "subject", as: SubjectKind.self)
     else { return nil }
     let environment = bindingNames(fields["let"], in: scope(.findings, subject))
-    guard let question = template(fields["ask"] ?? fields["rehearse"], in: environment),
+    guard let question = template(fields["ask"] ?? fields["drill"], in: environment),
       let otherwise = template(fields["otherwise"], in: environment)
     else { return nil }
     return ChecklistClaim(
       id: id, title: text(fields["title"], "title"), subject: subject,
       when: condition(fields["when"], unless: fields["unless"], in: environment),
       settles: texts(fields["settles"], "settles").compactMap { text($0, "an id") },
-      text: question, isRehearsal: fields["ask"] == nil, otherwise: otherwise,
+      text: question, isDrill: fields["ask"] == nil, otherwise: otherwise,
       severity: word(fields["severity"], "severity", as: Severity.self) ?? .low,
       key: template(fields["key"], in: environment), ifYes: text(fields["if_yes"], "a value"),
       ifNo: text(fields["if_no"], "a value"), example: text(fields["example"], "a value"))

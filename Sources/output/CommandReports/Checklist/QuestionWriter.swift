@@ -39,9 +39,9 @@ struct QuestionWriter {
     subject.kind == .system ? "the system" : MarkdownText.code(subject.name)
   }
 
-  private func rehearsal(of failure: String) -> String {
+  private func drill(of failure: String) -> String {
     isProposal
-      ? "Before launch, will the team rehearse \(failure)?" : "Has the team rehearsed \(failure)?"
+      ? "Before launch, will the team test \(failure)?" : "Has the team tested \(failure)?"
   }
 
   /// Puts a question that starts with "Does" or "Do" into the future tense for a proposal.
@@ -56,13 +56,13 @@ struct QuestionWriter {
     let (claim, finding) = (prepared.source?.claim, prepared.findings.first)
     let bindings = analysis.facts.bindings(prepared.subject)
     let text = claim.map {
-      $0.isRehearsal
-        ? rehearsal(of: prose.part($0.text, bindings)) : inTense(prose.full($0.text, bindings))
+      $0.isDrill
+        ? drill(of: prose.part($0.text, bindings)) : inTense(prose.full($0.text, bindings))
     }
     let title = finding?.label.problem ?? claim?.title ?? prepared.source?.item.title ?? ""
     var question = ChecklistQuestion(
       id: prepared.id,
-      origin: finding != nil ? .report : claim?.isRehearsal == true ? .rehearsal : .safeguard,
+      origin: finding != nil ? .report : claim?.isDrill == true ? .drill : .safeguard,
       severity: prepared.findings.map(\.rule.severity).max() ?? claim?.severity ?? .low,
       title: MarkdownText.fragment(title)
         + (prepared.step.map { ", at the step \(MarkdownText.code($0))" } ?? ""),
@@ -81,7 +81,7 @@ struct QuestionWriter {
     // A pattern of the proposal can already include the safeguard.
     question.step =
       checklist.plan?.steps.first { _, choice in
-        claim?.isRehearsal == false && choice?.subject == prepared.subject.name
+        claim?.isDrill == false && choice?.subject == prepared.subject.name
           && (choice?.outline != nil
             || choice?.checklist.contains { $0.items.contains(question.item ?? "") } == true)
       }?.step.number
@@ -153,9 +153,9 @@ struct QuestionWriter {
   private func fallback(_ prepared: PreparedItem) -> ChecklistQuestion {
     let (item, exercise) = (prepared.item, prepared.exercises.first)
     var question = ChecklistQuestion(
-      id: "\(item.id)@system", origin: .rehearsal, severity: .note,
+      id: "\(item.id)@system", origin: .drill, severity: .note,
       title: MarkdownText.fragment(item.title),
-      text: exercise.map { rehearsal(of: "this failure for \(name($0.subject))") }
+      text: exercise.map { drill(of: "this failure for \(name($0.subject))") }
         ?? "Is the system safe from this failure? \(MarkdownText.sentence(item.otherwise))",
       otherwise: exercise.map {
         "Nothing confirms the expected behavior: \(Sentences.first(prose.full($0.expects)))"
