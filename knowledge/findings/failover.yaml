@@ -581,6 +581,7 @@
     is_slow: known(store.failover.timeout) && store.failover.timeout >= duration('5m')
     in_question: store.dependents.filter(o, is_slow || known(o.requirements.recovery_time))
     shorter: times(duration('1s'), min_of(late.map(o, seconds(o.requirements.recovery_time))) / 2.0)
+    is_manual: known(store.failover.mode) && store.failover.mode == 'manual'
   when:
     - store.nodes > 1
     - known(store.failover.timeout) || store.fails_over != 'majority'
@@ -590,6 +591,10 @@
     shorter than that.
   why: The RTO must cover detection, promotion, client switchover and cache warm-up. Here, detection alone exceeds it.
   instead:
+    - if: is_manual
+      say: >-
+        No setting shortens the time that an operator needs. Fail over automatically, with fencing, or declare an RTO of at
+        least {times(store.failover.timeout, 2.0)}.
     - if: size(late) > 0 && shorter >= duration('10s') && (!known(topology.pauses.max) || shorter > topology.pauses.max)
       say: >-
         Shorten the timeout to {shorter}, which leaves half of the RTO for the promotion. Alternatively, declare an RTO of
@@ -598,8 +603,12 @@
     - say: >-
         Shorten the timeout as far as process pauses and network partitions allow. Alternatively, declare an RTO of at
         least {times(store.failover.timeout, 2.0)}.
-  decision: how short a pause may trigger a failover
+  decision:
+    - {if: is_manual, say: "which failover manager promotes a replica of {store.name}"}
+    - say: how short a pause may trigger a failover
   record:
+    - if: is_manual
+      say: ".failover.mode: automatic; .failover.fencing: stonith; .failover.timeout: ~"
     - if: size(late) > 0
       say: ".failover.timeout: {shorter}"
     - say: .failover.timeout

@@ -317,6 +317,8 @@
     - coordination.excludes
     - coordination.fencing == 'token'
     - "!coordination.store.tokens"
+    # A lock that is a row of the store that it protects increments its own epoch.
+    - none: coordination.could_be_a_row && coordination.store.name in coordination.protects
     # Covered by lock-store-forgets-grants.
     - none: coordination.store.forgets_writes
   message: >-

@@ -459,7 +459,9 @@
   why: >-
     A lease can expire during a pause, a transaction-scoped lock ends at the first commit, and a pooler in transaction
     mode shares a session lock between clients. The holder is not notified in any of these cases.
-  instead: Have the protected store check a fencing token, or use a lock that lasts as long as the work.
+  instead: >-
+    Have the protected store check a fencing token. A token cannot stop a call to a service that does not check it, so claim the
+    work with a conditional write before such a call.
   decision: what stops a former holder of {coordination.name}
   record:
     - if: coordination.needs_transaction_scope

@@ -46,7 +46,9 @@ package struct ReportedConflict: Sendable {
     self.keys = keys
   }
 
-  package var firstLabel: String { justification == nil ? "Assumed" : "Recommended" }
+  package var firstLabel: String {
+    justification != nil ? "Recommended" : treatment == .open ? "First option" : "Assumed"
+  }
 
   /// The reason and the options as one paragraph.
   package var paragraph: String {

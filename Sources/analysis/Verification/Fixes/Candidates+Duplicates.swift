@@ -91,7 +91,11 @@ extension Candidates {
     let (key, meaning) =
       switch operation.trigger {
       case .request: ("request-id", "a client-generated request ID")
-      case .message: ("message-id", "an ID that the publisher puts in the message")
+      case .message:
+        (
+          "message-id",
+          "an ID in the message that its original sender assigns, and keeps across its own retries"
+        )
       case .webhook: ("event-id", "the event ID")
       case .schedule: ("period", "the record and the period")
       case .poll: ("row-id", "the row's ID and version")

@@ -87,7 +87,9 @@ extension Candidates {
       {
         offer(
           .uniqueIndex,
-          "Add a unique index on \(data), and handle duplicate-key errors in \(actor).")
+          "Add a unique index on \(data), and handle duplicate-key errors in \(actor)."
+            + (write.details.creates
+              ? "" : " If it updates an existing row instead, lock that row when you read it."))
       } else if item.isBounded, write.kind == .update, store.isRelational {
         offer(.constraint, "Enforce the bound on \(data) with a CHECK constraint.")
       }

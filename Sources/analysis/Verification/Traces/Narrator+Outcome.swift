@@ -62,7 +62,8 @@ extension Narrator {
           "\(subjectName) can add two rows to \(items(duplicated.map(\.cell))) for the same \(unit)"
         )
       }
-      return sentence("\(subjectName) can repeat \(repeatedEffect) for the same \(unit)")
+      return sentence(
+        "\(subjectName) can repeat \(repeatedEffect)\(otherRepeatedAmounts) for the same \(unit)")
     case .repeatedForEntity, .concurrentForEntity:
       let first = witness.previousEffect.flatMap(operation).map { code($0.name) } ?? subjectName
       let timing = group.concurrentRuns == 1 ? "successive" : "concurrent"
@@ -261,6 +262,22 @@ extension Narrator {
     }
     action.writes.removeAll(where: \.isIdempotent)
     return effect(action)
+  }
+
+  /// A clause for the amounts that the repeated run also changes, if the trace ends before it does.
+  private var otherRepeatedAmounts: String {
+    guard let operation = subjectOperation,
+      let action = witness.counterexample.decisive.map(witness.action),
+      let step = action.step, !operation.steps.contains(where: \.hasKey)
+    else { return "" }
+    let amounts = operation.steps.dropFirst(step + 1).filter { $0.isIdempotent != true }.flatMap {
+      later in
+      later.writes.filter {
+        [.increment, .decrement].contains(later.writeDetails[$0]?.update ?? later.update)
+      }
+    }
+    return amounts.isEmpty
+      ? "" : ", and then its change to \(list(amounts.map { code(design.items[$0].name) })),"
   }
 
   private var entityName: String {

@@ -39,7 +39,7 @@ struct StepPatch: Sendable {
       let notes = [
         bases.isEmpty
           ? nil
-          : "This \(hunks.isEmpty ? "is part of the patch of" : "patch builds on") \(Phrasing.steps(bases)).",
+          : "This \(hunks.isEmpty ? "is part of the patch" : "diff already shows the change") of \(Phrasing.steps(bases)).",
         hunks.count > hunkLimit
           ? "The plan changes \(Phrasing.count(hunks.count - hunkLimit, "more place")), which `--format json` lists."
           : nil,

@@ -239,7 +239,7 @@ extension RequirementCheck {
     let lost =
       isCertain
       ? "\(failure) erases the data in \(store.label)"
-      : "\(failure) destroys every replica of \(store.label)"
+      : "\(failure) destroys every replica of \(store.copies ?? .max < store.nodes.holders.count ? "some data in " : "")\(store.label)"
     let place =
       level == .region || level == .zone ? "in another \(level.rawValue)" : "on another node"
     let fix =

@@ -328,8 +328,8 @@ extension RequirementCheck {
     let estimate = numbers.availability?.availability ?? ceiling
     let ratio = (1 - estimate) / max(1 - target, 1e-12)
     // An estimate just below the target must not be rounded up to the target.
-    let attained = NumberText.percent(
-      estimate < target ? max(0, 1 - rounded(1 - estimate, .up)) : estimate)
+    let isNarrow = estimate < target && NumberText.percent(estimate) == NumberText.percent(target)
+    let attained = NumberText.percent(isNarrow ? max(0, 1 - rounded(1 - estimate, .up)) : estimate)
     if ceiling < target - 1e-12 {
       let names = codes(numbers.factors.filter(\.isStated).map(\.name)) ?? rated.labels
       return .notMet(
