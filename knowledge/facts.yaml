@@ -19,6 +19,12 @@ operation:
   calls_know_no_repeat:
     means: An external service that it calls does not support idempotency keys.
     is: operation.external_calls.exists(c, known(c.idempotency_keys) && !c.idempotency_keys)
+  retries_a_reading:
+    means: It only overwrites a telemetry value with its sender's latest one, and is retried.
+    is:
+      - size(operation.writes) == 1 && size(operation.reads) == 0 && size(operation.publishes) == 0
+      - operation.writes.all(d, known(d.class) && d.class == 'telemetry' && !known(d.conflict))
+      - known(operation.update) && operation.update == 'overwrite' && known(operation.retries.attempts) && operation.retries.attempts > 1
   written_back:
     means: The data that it reads and then writes back, which excludes data that it only copies to derived stores.
     is: operation.read_then_write.filter(d, !operation.copied.exists(c, c.name == d.name))
@@ -598,6 +604,10 @@ data:
   is_disposable:
     means: All of it may be lost.
     is: known(data.data_loss) && data.data_loss > duration('876000h')
+  value_size:
+    means: The bytes of one value, as stated or as its share of the total size; 0 if that is unknown.
+    is: >-
+      known(data.item_size) ? double(data.item_size) : known(data.items) && data.items > 0 ? data.total_size / double(data.items) : 0.0
   could_be_object:
     means: Nothing but its size keeps it out of an object store, because it has no rules and is only read and replaced by key.
     is:

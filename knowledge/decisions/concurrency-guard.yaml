@@ -365,6 +365,10 @@ options:
         strength: strong
         why: Many writers update the same few items. Queuing for a lock wastes less work than retrying.
         sources: [{cite: klep17, at: "ch. 7"}]
+      - if: "!known(guard) && known(operation.rate) && !hot_items && changed.exists(d, known(d.items) && operation.rate >= double(d.items))"
+        strength: strong
+        why: Each row changes at least once a second, so conditional writes would often conflict and be retried.
+        sources: [{cite: klep17, at: "ch. 7"}]
     opposed:
       - if: size(serializable_needs) > 0 && guard != 'row-lock'
         strength: moderate

@@ -52,7 +52,12 @@ options:
   drop:
     title: Log and skip
     edits: {consumes: {"*": {dead_letter: true}}}
-    build: [{checklist: poison-message, say: "Move an event that keeps failing to a dead-letter queue, and raise an alert."}]
+    rewrite: dead-letters
+    build: &set-aside
+      - {checklist: poison-message, if: unordered, say: "Move an event that keeps failing to a dead-letter queue, and raise an alert."}
+      - checklist: poison-message
+        if: ordered
+        say: If an event keeps failing, park it with all later events of its key, so that none overtakes it, and raise an alert.
     summary: A failing message is logged, counted and skipped.
     excluded:
       - if:
@@ -91,7 +96,8 @@ options:
   set-aside:
     title: Dead-letter queue
     edits: {consumes: {"*": {dead_letter: true}}}
-    build: [{checklist: poison-message, say: "Move an event that keeps failing to a dead-letter queue, and raise an alert."}]
+    rewrite: dead-letters
+    build: *set-aside
     met: operation.consumes.all(c, c.is_set_aside)
     summary: >-
       A message that fails because of its content goes to a dead-letter queue. An operator is alerted and can replay it.
@@ -163,10 +169,8 @@ options:
   park-the-key:
     title: Per-key parking (ordered dead-lettering)
     edits: {consumes: {"*": {dead_letter: true}}}
-    build:
-      - checklist: poison-message
-        say: Move an event that keeps failing to a dead-letter queue, and raise an alert.
-        detail: Pause later events for the same entity only if they depend on the failed one.
+    rewrite: dead-letters
+    build: *set-aside
     summary: >-
       The failing message and all later messages with the same key are dead-lettered in order. Other keys continue to be
       processed.

@@ -21,7 +21,7 @@
       page: lanes
       build:
         - if: concurrent
-          say: "Give the calls to $subject a pool of about $concurrent: $rate × about $mean."
+          say: "Give the calls to $subject a pool of about $concurrent: $rate × an estimated mean of $mean, doubled so that a backlog drains."
           detail: A slow $subject then cannot block other work.
         - checklist: [retry-storm, metastable-failure, overload]
           if: quota
@@ -118,10 +118,12 @@
       title: Idempotency key
       summary: The client's request ID is stored with the write.
       supported:
-        - if: is_repeated || known(operation.retries.attempts) && operation.retries.attempts > 1 && !is_versioned
+        - if: is_repeated || known(operation.retries.attempts) && operation.retries.attempts > 1 && !is_versioned && !operation.retries_a_reading
           strength: moderate
           why: A client that gets no response sends the request again.
       edits: {idempotency_key: request-id}
       build:
         - checklist: message-duplicated
-          say: Store the client's request ID with the write, under a unique key, and return the first result for a repeat.
+          say: >-
+            Store the client's request ID with the write, under a unique key, and return the first result for a repeat. Delete an
+            ID once no retry can bring it.

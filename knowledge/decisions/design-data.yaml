@@ -67,10 +67,10 @@
   for: data
   stage: workload
   let:
-    each: >-
-      known(data.item_size) ? double(data.item_size) : known(data.items) && data.items > 0 ? data.total_size / double(data.items) : 0.0
+    each: data.value_size
   when:
-    - each >= 100000.0 && data.could_be_object
+    - data.could_be_object
+    - each >= 100000.0 || each == 0.0 && known(data.class) && data.class == 'content' && data.total_size > 10000000000000.0
     # Without a total, about a year of writes at the average rate counts.
     - "(data.total_size > 0.0 ? data.total_size : data.peak_writes * each * 10000000.0) >= 5000000000.0"
   asks: Are the rows of {data.name} objects?
@@ -80,6 +80,15 @@
       summary: Large values without an invariant belong in an object store.
       edits: {type: blob}
       confirm: ["Each value of $subject is read and replaced as a whole, so that an object store can hold it."]
+    objects-by-total:
+      title: Objects
+      summary: So much content is assumed to consist of large values.
+      supported: [{if: each == 0.0, strength: strong, why: A database would need many shards for its size alone.}]
+      edits: {type: blob}
+      confirm:
+        - >-
+          $subject consists of large values that are read and replaced as a whole, so that an object store can hold it. If they
+          are under 100 kB, set `item_size`.
 
 - topic: state-changes
   for: data
@@ -425,6 +434,7 @@
     - "!operation.writes.exists(d, d.readers.exists(o, o.needs_latest || size(o.follows) > 0))"
     # A loader inserts rows, but a register keeps only its latest value.
     - "!operation.writes.exists(d, known(d.type) && d.type == 'register')"
+    - "!(known(operation.update) && operation.update == 'overwrite')"
   asks: How do the events of {operation.name} reach their store?
   options:
     direct-insert:
@@ -469,7 +479,7 @@
           if: approximate
           say: >-
             Store each row with its partition and position in the log. When a loader takes over a partition, it reads the
-            highest stored position and skips up to it, so that a replayed batch adds nothing.
+            highest position that each shard has stored, and skips up to it there, so that a replayed batch adds nothing.
       caveats:
         - checklist: message-duplicated
           if: approximate
@@ -943,6 +953,33 @@
         - >-
           A deployment or a crash will interrupt some of its long runs, so make a run safe to repeat. If it works through
           many rows, commit its position with each batch.
+    rebuilt-copy:
+      title: Rebuild into a new version
+      summary: Each run writes a new version of the derived data, and readers switch to it when it is complete.
+      supported: [{if: known(operation.every), strength: strong, why: A run that fails must not leave readers a mixture.}]
+      rewrite: rebuilt-copy
+      build:
+        - >-
+          If a run replaces most of $copies, write a new version, and switch the readers to it once it is complete. Keep the
+          previous version, so that a failed run changes nothing.
+      caveats:
+        - if: rate
+          say: A full rebuild of $copies writes $rate, which the sizes do not include. Set `rows` on that write.
+- topic: recomputed-copies
+  for: operation
+  stage: safeguards
+  when:
+    - size(operation.consumes) > 0 && !known(operation.guard) && size(operation.read_then_write) == 0
+    - operation.writes.exists(d, !d.is_blob && !d.only_appended && operation.reads.exists(s, s.name in d.derived_from))
+  asks: What keeps an older result of {operation.name} from replacing a newer one?
+  options:
+    ordered-results:
+      title: One computation at a time
+      summary: Two workers that compute the same row commit in the order in which they read.
+      build:
+        - >-
+          Two workers can recompute the same row, and the older result can commit last. Lock that row before you read its
+          sources, or store their version and accept only a higher one.
 
 - topic: tested-states
   for: operation
@@ -987,7 +1024,7 @@
   stage: safeguards
   when:
     - operation.can_be_called && operation.is_write
-    - known(operation.requirements.ordering) && operation.requirements.ordering == 'per-key'
+    - known(operation.requirements.ordering) && operation.requirements.ordering == 'per-key' || operation.retries_a_reading
     # One version number would discard the edits of all but one author.
     - "!operation.writes.exists(d, known(d.conflict) && d.conflict == 'merge')"
   asks: What keeps a delayed request of {operation.name} from replacing a newer value?

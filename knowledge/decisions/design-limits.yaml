@@ -62,6 +62,7 @@
     - size(operation.called_by) > 0 && size(pushers) > 0
     - >-
       operation.writes.exists(d, size(d.invariants) == 0 && !known(d.states) && !(known(d.class) && d.class in ['inventory', 'money']) &&
+      !d.is_blob && !d.only_appended &&
       d.writers.exists(w, w.name != operation.name && size(w.publishes) > 0))
   asks: Which change wins if both sides of {operation.name} edit a row?
   options:

@@ -267,7 +267,7 @@
       decide: ["What the client does about an unknown outcome, since nothing else finishes the request."]
     keyed-call:
       title: Call, then acknowledge
-      test: [an event that is delivered twice takes effect once]
+      test: ["a crash before the acknowledgment loses no call, and repeats no write"]
       summary: The broker repeats the event until the consumer has made its call and acknowledged it.
       excluded: [{if: "size(operation.consumes) == 0 || !is_repeatable", why: It needs a consumer whose call is safe to repeat.}]
       supported: [{if: "true", strength: moderate, why: The event already records the intent.}]
@@ -283,11 +283,11 @@
         - checklist: [message-duplicated, node-slow]
           if: keyed
           say: >-
-            Call $callee outside any transaction, with a timeout of $timeout. The idempotency key is $prefix followed by the
-            ID of the business object, such as an order. An event's own ID changes if the event is created again.
+            Call $callee outside any transaction, with a timeout of $timeout. The idempotency key is $prefix followed by an
+            ID of the change that the event announces, such as its row's ID and version. It must survive a republication.
         - checklist: node-slow
           if: repeats
-          say: Call $callee outside any transaction, with a timeout of $timeout. Send the event's ID, by which it can detect a repeat.
+          say: Call $callee outside any transaction, with a timeout of $timeout.
         - {if: writes, say: "Commit the other writes in the same way, and then acknowledge the event."}
         - {if: writeless, say: Acknowledge the event only after the call has succeeded or been definitely rejected.}
         - checklist: [message-lost, retry-storm, thundering-herd]
@@ -312,6 +312,10 @@
           if: events
           say: Add $events to the outbox in the transaction of the change that it announces.
       decide:
+        - if: inferred
+          say: >-
+            Whether $callee may receive a call twice. This assumes so, because the work must finish. If not, set
+            `exactly_once: true`.
         - Whether the call is still wanted if the event is old, and what happens if $callee rejects it.
         - {if: writes, say: "Which writes to $writes come before the call, and which after it."}
       confirm: [*assumed-window]
@@ -355,9 +359,10 @@
             Call $callee outside any transaction, with a timeout of $timeout. The idempotency key is $prefix followed by the
             row's ID.
         - {checklist: node-slow, if: repeats, say: "Call $callee outside any transaction, with a timeout of $timeout."}
+        - &store-objects {if: objects, say: "Store any object of $objects under a key that contains the row's ID, before the next step."}
         - &record-outcome
           say: Record the outcome, unless the row already has one.
-        - &remaining {if: writes, say: "If the call succeeded, make the remaining writes to $writes in the same transaction."}
+        - &remaining {if: rows, say: "If the call succeeded, make the remaining writes to $rows in the same transaction."}
         - checklist: [retry-storm, thundering-herd]
           say: A timeout is not a rejection. Every $interval, a job retries each attempt that has been open for $age.
           detail: Nor is throttling or an outage. The job records the outcome, and uses exponential backoff with jitter.
@@ -429,8 +434,11 @@
         - *reserve
         - *pending
         - checklist: [node-slow, retry-storm]
-          say: Call $callee once, outside any transaction, with a timeout of $timeout and no automatic retries.
+          say: >-
+            Call $callee outside any transaction, with a timeout of $timeout. Retry, with backoff, only a call that certainly
+            had no effect, as after a refused connection or a rate limit.
           detail: Only the process that owns the new row calls. Send the row's ID as your reference.
+        - *store-objects
         - *record-outcome
         - *remaining
         - checklist: message-lost
@@ -445,7 +453,7 @@
             A timeout is not a rejection. Every $interval, a job marks the attempts that have been open for $age as
             unknown, and alerts.
       rules:
-        - detail: A refused connection or a rate limit means that nothing happened, so that attempt can be repeated.
+        - {if: background, say: "Pause $subject while $callee is down, or each attempt ends with an unknown outcome."}
         - *webhooks
         - *too-slow
         - *tested
@@ -597,6 +605,26 @@
         - {if: adds, say: "Whether to write $rows before the object is uploaded, and whether to delete an object that is replaced."}
         - {if: deletes, say: "Whether anything else can still refer to the object, and how soon it must be gone."}
 
+- topic: objects-in-two-regions
+  for: operation
+  stage: outlines
+  when:
+    - known(operation.must_outlive_region) && operation.must_outlive_region && operation.written_stores.exists(s, s.role == 'blob')
+    - "operation.written_stores.all(s, s.role == 'blob' ? s.region_count > 1 && !s.commits_across_regions : s.commits_across_regions)"
+  asks: What keeps the newest objects of {operation.name} from being lost with a region?
+  options:
+    two-region-upload:
+      title: Store each object in two regions
+      test: [every object that a row refers to is readable after the loss of either region]
+      summary: The operation stores an object in two regions before it acknowledges it.
+      page: staged-upload
+      provides: [data_loss]
+      covers: [ack-write-loss, quorum-lost-with-one-region, acknowledged-inside-one-region]
+      build:
+        - >-
+          An object store copies to another region only later. Store each object of $objects in two regions yourself, before
+          you respond or commit a row that refers to it.
+      decide: ["Whether $subject fails or continues with one copy while a region is down."]
 - topic: several-stores
   for: operation
   stage: outlines

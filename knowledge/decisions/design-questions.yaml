@@ -39,6 +39,18 @@
             How busy is the busiest row of $subject? One row takes $limit, which is $share of its $hot. Above that, commit its
             updates in groups. Set `hottest_key`, or `items` if the rows are used evenly.
 
+- topic: even-spread
+  for: data
+  stage: safeguards
+  when:
+    - data.peak_writes >= 1000.0 && known(data.items) && data.items > 1 && !known(data.hottest_key) && !data.is_busy_state
+    - data.writers.exists(o, data in o.read_then_write)
+  asks: Are the updates of {data.name} spread over its rows?
+  options:
+    ask-for-hottest-key:
+      title: Even spread
+      summary: One row takes only so many updates.
+      confirm: ["No row of $subject gets more than about 100 updates a second. If one does, set `hottest_key`."]
 - topic: unknown-size
   for: data
   stage: safeguards

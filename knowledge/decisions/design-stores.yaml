@@ -278,6 +278,10 @@
             of the event's key, each with its own relay that sends batches.
           detail: The price omits the work of the relays.
         - {if: queue, say: "Send $jobs through $queue, so that a long job does not hold up the others."}
+        - if: concurrent
+          say: >-
+            A log has offsets, and no deadline for each event. Have $concurrent handle the events of different keys concurrently,
+            commit only an offset below which all are done, and move an event that must wait to a retry topic.
         - if: long
           say: >-
             Set the visibility timeout or acknowledgment deadline for $long to $visibility, and keep extending it while the
@@ -329,6 +333,7 @@
     is_bulky: >-
       operation.queries.exists(q, q.kind != 'aggregate' && known(q.rows) && known(q.data.item_size) &&
       operation.peak_rate * double(q.rows) * double(q.data.item_size) > 50000000.0)
+    returns_many_rows: operation.queries.exists(q, q.kind == 'list' && known(q.rows) && operation.peak_rate * double(q.rows) >= 1000000.0)
     is_distant_content: >-
       may_be_cached && known(operation.requirements.latency) && sources.all(d, known(d.class) && d.class == 'content') &&
       topology.regions.exists(r, known(r.kind) && r.kind == 'clients' && r.name in operation.client_regions)
@@ -431,7 +436,7 @@
       supported:
         # Local copies save the round trip, unless a reader's data changes too often to follow.
         - if: >-
-            (operation.peak_rate > 60000.0 || is_hot) &&
+            (operation.peak_rate > 60000.0 || is_hot || returns_many_rows) &&
             !(fits_each_process || operation.is_write && is_small && operation.peak_rate > 5000.0)
           strength: strong
           why: The reads exceed what the store or one key takes.
@@ -513,7 +518,9 @@
       summary: Clients read objects from a content delivery network.
       excluded: [{if: "!operation.can_be_called || !(sources.exists(d, d.is_blob) || is_distant_content) || !(may_lag || could_lag)", why: A CDN serves objects that may be cached.}]
       supported:
-        - {if: operation.peak_rate >= 50.0, strength: strong, why: Objects are served near the clients.}
+        - if: operation.peak_rate >= 50.0 || sources.exists(d, d.value_size * operation.peak_rate >= 100000000.0)
+          strength: strong
+          why: Objects are served near the clients.
       rewrite: cdn
       page: cdn
       problem:
@@ -552,7 +559,10 @@
       rewrite: shards
       page: sharding
       test: ["one shard sustains its share of the peak load, and the keys spread evenly"]
-      problem: [{if: [load, each, primary], say: "$subject must take $load, and one shard is planned for $each."}]
+      problem:
+        - if: [load, each, primary, crossing]
+          say: $subject must take $load, counting each shard that $crossing writes, and one shard is planned for $each.
+        - {if: [load, each, primary], say: "$subject must take $load, and one shard is planned for $each."}
       build:
         - checklist: overload
           if: [load, each]
@@ -561,6 +571,10 @@
         - {if: keys, say: "Shard $keys, through a hash."}
         - if: companions
           say: Put each row of $companions in the shard that its transaction already writes, so that one shard commits both.
+        - if: synced
+          say: >-
+            Each shard numbers its own changes to $synced, so a device needs a cursor for each shard that it follows. Make the
+            owner of the rows the shard key, so that it follows one.
         - if: unique
           say: A unique index covers one shard, so the shard key of $unique must be its unique value, or a part of it.
         - if: crossing
@@ -569,6 +583,12 @@
             a replicated record of each decision, as a distributed SQL database does. To avoid it, give those items one `key`.
         - {if: scattered, say: "$scattered reads without the shard key, so each read goes to every shard."}
       confirm:
+        - if: joined
+          say: >-
+            The rows of $joined that one transaction writes can share a shard key. If not, set `key` on each item, and the design
+            adds two-phase commit.
+        - if: listed
+          say: The shard key of $listed, which its queries select by, has many values with similar loads. If not, set `key`.
         - if: identified
           say: Each request for $identified names the ID of its row. If another field is the shard key, set `key`.
         - if: unkeyed

@@ -340,7 +340,7 @@ options:
     phrase: change data capture
     alternative: *dual-write
     edits: {publishes: {"*": {via: cdc}}}
-    build: ["Publish from the store's change stream, and not from the application."]
+    build: ["Publish from the store's change stream or notifications, and not from the application."]
     summary: A connector tails the log of {names(followed_stores)} and publishes each changed row.
     excluded:
       - if: size(operation.written_originals) == 0

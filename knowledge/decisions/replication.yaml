@@ -56,9 +56,15 @@ let:
   stands_beside_its_clients:
     - store.nodes <= 1 && store.region_count == 1
     - store.operations.all(o, o.client_regions.all(r, r in store.regions))
+  # A leader in that region stays with all of its writers when a link fails.
+  is_written_in_one_region:
+    - is_open && size(topology.regions.filter(r, !known(r.kind))) > 1
+    - >-
+      topology.regions.exists(r, !known(r.kind) &&
+      store.writers.all(o, size(o.client_regions) == 1 && r.name in o.client_regions))
   # Rows with a home, and shares of a bound, continue in their own region under any scheme.
   must_go_on_apart: >-
-    store.takes_writes_while_cut_off && !stands_beside_its_clients &&
+    store.takes_writes_while_cut_off && !stands_beside_its_clients && !is_written_in_one_region &&
     !(is_open && store.data.exists(d, d.has_homes || intersects(d.invariants, ['non-negative', 'upper-bound'])))
   # Targets that log shipping cannot meet. A `survive` requirement already excludes a single node.
   one_node_misses_a_target: >-
@@ -554,7 +560,7 @@ options:
             store.replication == 'sync' || store.replication == 'semi-sync' && store.minority_writes
             == 'block'
         strength: moderate
-        why: One primary orders the writes, and a standby has each of them, so a failover loses none.
+        why: One primary orders the writes, and a failover promotes only a standby that has all of them.
       - if:
           - >-
             store.waits_for in ['standby', 'only-standby'] && store.replication in ['none', 'async',

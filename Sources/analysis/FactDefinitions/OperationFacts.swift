@@ -169,8 +169,8 @@ package enum OperationFacts {
     ) { .records($0.node.plan.repairers.timely.map(\.record)) },
     .init(
       "may_repeat_calls", .bool,
-      "It tolerates duplicates, is idempotent, or states retries for background work without money."
-    ) { .bool($0.node.mayRepeatCalls) },
+      "It tolerates duplicates, is idempotent, or is background work without money that is retried or must finish."
+    ) { .bool($0.node.mayRepeatCalls(in: $0.graph)) },
     .init("has_one_clock", .bool, "One process stamps every write to its data.") {
       .bool($0.node.hasOneClock)
     },

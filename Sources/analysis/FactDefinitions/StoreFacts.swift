@@ -114,6 +114,11 @@ package enum StoreFacts {
     .init("region_count", .int, "The number of regions that the store's nodes are in.") {
       .count($0.node.nodes.regions.count)
     },
+    .init(
+      "commits_across_regions", .bool, "Each commit waits for a node outside the leader's region."
+    ) {
+      .bool($0.node.waitsForAnotherRegion)
+    },
   ]
 
   /// Returns the isolation level that the store's settings select. Vendor spellings are accepted in

@@ -119,7 +119,7 @@ extension MarkdownReport {
     func examples(_ store: ReportedApproach.Store) -> [String] {
       store.examples.map { example in
         MarkdownText.inline(example.product)
-          + (example.nodes.map { " (with \(Phrasing.count($0, "node")))" } ?? "")
+          + (example.nodes.map { " (which needs \(Phrasing.count($0, "node")) for this)" } ?? "")
       }
     }
     func cells(_ store: ReportedApproach.Store) -> [String] {

@@ -169,7 +169,11 @@ extension DeclaredOutline {
     }
     let lock: [Node] = [operation.plan.lock.stated?.value].compactMap(\.self)
     let jobs: [Node] = option.id == "claimed-job" ? operation.writes : []
-    if ([operation] + lock + jobs).contains(where: { $0.record.path == finding.subject.path }) {
+    let buckets: [Node] =
+      provides(.dataLoss) ? operation.writtenStores.filter { $0.role == .blob } : []
+    if ([operation] + lock + jobs + buckets).contains(where: {
+      $0.record.path == finding.subject.path
+    }) {
       return true
     }
     // Also match by the trace's operations, because a race can be reported on the other

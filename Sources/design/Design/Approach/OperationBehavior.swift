@@ -46,7 +46,9 @@ package struct OperationBehavior: Sendable {
   private static func model(_ node: OperationNode, _ operation: OperationAnalysis) -> String? {
     let models = (operation.provided ?? []).compactMap { ConsistencyModel($0) }
     // Escrow counts as stale, because each share is exact but the total is eventually consistent.
-    let isCurrent = !node.isOffline && !node.readsGlobalIndex && !node.usesOnlyShares
+    let readsLaggingCopy = node.writes.isEmpty && node.readAge.isDeferred
+    let isCurrent =
+      !node.isOffline && !node.readsGlobalIndex && !node.usesOnlyShares && !readsLaggingCopy
     if isCurrent, let causal = models.first(where: { $0.id.hasPrefix("causal") }),
       !models.contains(where: { $0.availability == .unavailable })
     {

@@ -46,8 +46,11 @@ extension Candidate {
           || other.provided.has(.embedded) == (store.copies == 1)
       guard isAlike else { continue }
       let count = other.nodes.nodes.count
-      example.nodes =
-        product.offering.has(.serverless) || count == store.nodes.nodes.count ? nil : count
+      // The variant has no read replicas, so its count says nothing about a store that has some.
+      let isComparable =
+        !product.offering.has(.serverless) && store.nodes.voters.count == store.nodes.nodes.count
+        && store.allRegions.count == 1
+      example.nodes = isComparable && count != store.nodes.nodes.count ? count : nil
       examples.append(example)
     }
     return examples

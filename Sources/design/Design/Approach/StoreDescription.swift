@@ -207,9 +207,7 @@ struct StoreDescription {
 
   /// The time that each commit waits for another region, if the leader's region cannot acknowledge it.
   private var trip: String? {
-    let near = members.count { $0.place.region == store.nodes.leader?.region }
-    guard scheme.hasLeader, !hidesNodes, store.nodes.regions.count > 1,
-      access.write.quorum.answers > near,
+    guard store.waitsForAnotherRegion,
       let time = LatencyFloor(graph: analysis.facts.graph).commit(store), time > .zero
     else { return nil }
     return "Each write waits at least \(latencyText(time.inSeconds)) for another region."
@@ -264,6 +262,7 @@ struct StoreDescription {
     let remote = store.nodes.regions.filter { region in
       !members.contains { $0.place.region == region }
     }
+    let followers = store.nodes.nodes.count { remote.contains($0.place.region) }
     let isManual =
       store.value.failover?.value.regionMode?.value == .manual && store.nodes.regions.count > 1
     let voting = unique(members.map(\.place.region))
@@ -274,7 +273,9 @@ struct StoreDescription {
       }
     return [
       isSplit ? "Neither region has a majority, so the loss of either one stops the writes." : nil,
-      codes(remote).map { "The replicas in \($0) follow asynchronously, so their reads lag." },
+      codes(remote).map {
+        "In \($0), \(English.count(followers, "replica")) \(followers == 1 ? "follows" : "follow") asynchronously, so reads there lag."
+      },
       isManual ? "If \(code(home)) is lost, an operator promotes another region." : nil,
     ]
   }

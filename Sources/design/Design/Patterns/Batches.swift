@@ -6,6 +6,20 @@ import TextFormatting
 enum Batches {
   private static let chunk = 1000.0
 
+  /// The derived items that a scheduled job writes, and the rate of rewriting all their rows in one run.
+  static let rebuild: Rewrite = { name, _, workload in
+    guard let job = workload.graph.operation(name), let seconds = job.duration?.inSeconds,
+      case let writes = job.plan.writes.filter({
+        !$0.item.value.derivedFrom.isEmpty && $0.rows.value == nil
+      }),
+      !writes.isEmpty
+    else { return nil }
+    let rate = writes.reduce(0) { $0 + Double($1.item.value.items?.value ?? 0) } / seconds
+    return [
+      "copies": writes.map(\.item).labels, "rate": rate >= chunk ? rateText(rounded(rate)) : nil,
+    ]
+  }
+
   static let chunks: Rewrite = { name, sketch, workload in
     guard let job = workload.graph.operation(name),
       let rows = job.value.burst.map({ Double($0.value) })

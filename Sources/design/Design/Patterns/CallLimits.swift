@@ -36,7 +36,7 @@ enum CallLimits {
     let quota = callee.value.rateLimit?.value.magnitude
     var figures: Figures = ["callers": codes(callers.map(\.name)), "rate": rateText(rate)]
     if callee.slowest != nil, rate * callee.meanTime >= notableCalls {
-      figures["concurrent"] = concurrency(at: rate, callee)
+      figures["concurrent"] = concurrency(at: 2 * rate, callee)
       figures["mean"] = timeText(rounded(callee.meanTime))
     }
     if let destinations = callee.value.destinations?.value {

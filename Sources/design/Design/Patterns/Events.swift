@@ -32,6 +32,14 @@ struct Events {
     Events(workload).route(usingTables: false, kinds: ["log"], &sketch)
   }
 
+  /// Says whether a consumer may overtake a failed event; `nil` if the spec already decides its dead letters.
+  static let deadLetters: Rewrite = { name, sketch, workload in
+    guard let operation = workload.graph.operation(name),
+      operation.consumes.contains(where: { $0.entry.value.deadLetter == nil })
+    else { return nil }
+    return [workload.needs(of: operation).ordering == "none" ? "unordered" : "ordered": ""]
+  }
+
   private init(_ workload: Workload) {
     self.workload = workload
     for operation in workload.graph.operations {
@@ -156,13 +164,18 @@ struct Events {
         == true
     }
     let relayRate = relayed.reduce(0) { $0 + self.rate(of: $1) }
-    let long = unique(brokered.flatMap { receivers[$0] ?? [] }).filter {
-      handlerTime(of: $0) > Self.longHandler
+    let logged = sketch.placement(of: broker)?.archetype.kind == .log ? rest : []
+    let concurrent = unique(logged.flatMap { receivers[$0] ?? [] }).filter {
+      !$0.calls.isEmpty || handlerTime(of: $0) > Self.quickHandler
     }
+    let long = unique(brokered.filter { !logged.contains($0) }.flatMap { receivers[$0] ?? [] })
+      .filter {
+        handlerTime(of: $0) > Self.longHandler
+      }
     return [
       "relays": relayRate > Self.relayLimit ? "\(whole(relayRate / Self.relayLimit))" : nil,
       "relayed": rateText(relayRate), "each": rateText(Self.relayLimit),
-      "long": codes(long.map(\.name)),
+      "long": codes(long.map(\.name)), "concurrent": codes(concurrent.map(\.name)),
       "visibility": long.map(lease).max().map(timeText),
       "quick": codes(polling.filter { !slow.contains(identical: $0) }.map(\.name)),
       "slow": codes(slow.map(\.name)),

@@ -272,7 +272,7 @@ enum ReadPaths {
       && sketch.affirms(.pushesToEdges(operation: name), remedying: name)
     let edgeHitRatio = isPushed ? edgeHitRatios.pushed : edgeHitRatios.pulled
     sketch.stores[cdn]["cache", "hit_ratio"] = "\(countText(100 * edgeHitRatio))%"
-    let bytes = items.compactMap { $0.value.itemSize.map { Double($0.value.bytes) } }.max()
+    let bytes = items.compactMap(\.valueSize).max()
     let rate = workload.rate(of: operation)
     let isDeleted = items.flatMap(\.writers).flatMap(\.plan.writes).contains {
       $0.item.isBlob && $0.update.value == .delete
@@ -283,7 +283,7 @@ enum ReadPaths {
       "items": codes(items.map(\.name)), "ratio": countText(100 * edgeHitRatio) + "%",
       "misses": rateText(rate * (1 - edgeHitRatio)),
       "bandwidth": bytes.map {
-        "\(rateText(rate)) × \(sizeText($0)) = \(sizeText(rounded(rate * $0)))/s"
+        "\(rateText(rate)) × \(sizeText(rounded($0))) = \(sizeText(rounded(rate * $0)))/s"
       },
     ]
   }

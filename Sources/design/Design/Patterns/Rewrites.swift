@@ -16,6 +16,8 @@ enum Rewrites {
     "queued-row": HotKeys.queue,
     "lock-closing-row": RowLocks.closingRow,
     "chunked-batch": Batches.chunks,
+    "rebuilt-copy": Batches.rebuild,
+    "dead-letters": Events.deadLetters,
     "unknown-skew": OpenFigures.skew,
     "unknown-size": OpenFigures.size,
     "group-commit": HotWrites.groupCommit,

@@ -41,7 +41,7 @@ struct OutlineParameters {
   }
 
   var recovery: Outline.Recovery {
-    let isRepeatable = isKeyed || operation.mayRepeatCalls
+    let isRepeatable = isKeyed || operation.mayRepeatCalls(in: graph)
     let run = max(
       operation.callTimeout * Double(callees.count), operation.duration?.inSeconds ?? 0)
     var age = roundTime(2 * min(run, 86400) + max(facts.outage(of: [operation]), pause ?? 0))
@@ -122,7 +122,9 @@ struct OutlineParameters {
       "once": flag(!recovery.isRepeatable), "repeatable": flag(recovery.isRepeatable),
       "lookup": flag(canLookUp), "manual": flag(!canLookUp),
       "order": order, "unordered": flag(order == nil),
-      "keyless": operation.mayRepeatCalls ? nil : names(callees.filter { !$0.takesKeys }),
+      "inferred": flag(!isKeyed && !operation.acceptsRepeats && recovery.isRepeatable),
+      "keyless": operation.mayRepeatCalls(in: graph)
+        ? nil : names(callees.filter { !$0.takesKeys }),
       "own": names(callees.filter { !$0.isExternal && $0.value.idempotencyKeys == nil }),
       "external": names(callees.filter(\.isExternal)),
       "reversible": names(callees.filter { $0.value.reversible?.value == true }),
@@ -167,7 +169,7 @@ struct OutlineParameters {
       "unstated": flag(objects.contains { $0.update.value == nil }),
       "tested": codes(tested.map(\.name)), "shared": codes(shared.map(\.name)),
       "rivals": codes(unique(shared.flatMap(rivals)).map(\.name)),
-      "events": codes(operation.publishes.map(\.event)),
+      "events": codes(operation.publishes.filter { $0.via.value != .cdc }.map(\.event)),
       "tracked": codes(rows.filter { $0.value.states != nil }.map(\.name)),
       "totals": codes(operation.reads.filter { !$0.value.derivedFrom.isEmpty }.map(\.name)),
       "origins": codes(unique(operation.reads.flatMap { $0.value.derivedFrom.values })),
@@ -198,6 +200,7 @@ struct OutlineParameters {
       "asks": flag(canAsk), "silent": flag(!canAsk),
       "polled": operation.polledItem.map { code($0.name) },
       "job": flag(!operation.isRequest && operation.consumes.isEmpty),
+      "background": flag(!operation.isRequest),
       operation.plan.writes.contains { !$0.states.isEmpty || $0.newState != nil }
         ? "transitions" : "stateless": "",
     ]

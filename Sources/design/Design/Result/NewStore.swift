@@ -1,4 +1,5 @@
 import Analysis
+import Budgets
 import Knowledge
 import Parallel
 import SystemGraph
@@ -47,6 +48,8 @@ extension TargetDesign {
 extension TargetDesign.NewStore {
   /// The minimum rows per run at which a job counts as a bulk load.
   private static let bulkRows = 100_000
+  /// The bytes per second from which reads are worth a note.
+  private static let bulkBandwidth = 100e6
 
   static func all(of candidate: Candidate, _ input: DesignInput) -> [Self] {
     candidate.sketch.placements.compactMap { name, placement in
@@ -98,7 +101,9 @@ extension TargetDesign.NewStore {
     let isShared = placement.layout.has(.separate) && profile.deployments > 1
     if kind == .device { planned = [:] }
     let guessed = store.data.filter { input.guessesSize(of: $0.name, in: candidate.sketch) }
-    let load = [LoadMeasure.writes, .reads, .searches, .size].compactMap { measure -> String? in
+    if planned[.rowsRead] ?? 0 < Double(Self.bulkRows) { planned[.rowsRead] = nil }
+    let load = [LoadMeasure.writes, .reads, .rowsRead, .searches, .size].compactMap {
+      measure -> String? in
       guard let amount = planned[measure], amount >= 0.05 else { return nil }
       let isBatched =
         measure == .writes && amount > 2 * (profile.load[.writes] ?? 0) && amount >= 1000
@@ -121,6 +126,7 @@ extension TargetDesign.NewStore {
       (needed.isEmpty ? [] : ["It also needs \(English.list(needed, lastSeparator: ", and "))."])
       + placement.offering.notes(in: placement.model, isSharded: isSharded)
       + Self.dataNotes(profile, placement)
+      + [Self.trafficNote(store, analysis.facts.budgets)].compactMap(\.self)
     let inClouds = placement.regions.filter { input.provider(of: $0) != nil }
     if kind == .objects, layout.has(.separate), !profile.isManaged, !input.isVendorFree,
       let regions = codes(inClouds)
@@ -133,6 +139,21 @@ extension TargetDesign.NewStore {
     replaces =
       before?.isBare == false || input.spec.system.value.stage?.value != .greenfield
       ? before?.product?.name : nil
+  }
+
+  /// The bandwidth of the reads that no cache serves, if it matters for the network and the price.
+  private static func trafficNote(_ store: StoreNode, _ budgets: BudgetSheet) -> String? {
+    let bytes = unique(store.readers).reduce(0.0) { sum, reader in
+      let reads = reader.plan.reads.filter {
+        $0.item.home === store && $0.cache.value == nil && $0.query.value != .aggregate
+          && $0.fields.isEmpty
+      }
+      return sum + reads.reduce(0) { $0 + ($1.item.valueSize ?? 0) * Double($1.rows.value ?? 1) }
+        * (budgets.rates[reader.name]?.runs ?? 0)
+    }
+    return bytes < bulkBandwidth
+      ? nil
+      : "Its readers transfer about \(sizeText(rounded(bytes)))/s at peak, so plan the network and its cost for that."
   }
 
   private static func dataNotes(_ profile: StoreProfile, _ placement: Placement) -> [String] {

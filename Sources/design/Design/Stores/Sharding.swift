@@ -12,6 +12,10 @@ struct Sharding {
   /// The shard key of each item, and the items that take theirs from another item.
   private var keys: [String: String] = [:]
   private var companions: [DataNode] = []
+  /// The items whose key comes from their queries, and those that are assumed to share one.
+  private var listed: [DataNode] = []
+  private var joined: [DataNode] = []
+  private var synced: [DataNode] = []
   private var count = 1
   private var fullest: (measure: LoadMeasure, load: Double, each: Double)?
 
@@ -36,7 +40,13 @@ struct Sharding {
       sketch.placement(of: store.name)?.archetype.kind != .device
     else { return nil }
     let split = Set(sketch.choices.filter { HotKeys.splitOptions.contains($0.id) }.map(\.subject))
-    assignKeys(split: split)
+    assignKeys(split: split, workload)
+    synced = items.filter { item in
+      workload.graph.data.contains {
+        $0.value.derivedFrom.values.contains(item.name)
+          && $0.home?.allRegions.contains(where: workload.input.offline.contains) == true
+      }
+    }
     guard
       let usage = capacity.usagesOfShard(keyedBy: { [keys] in keys[$0.name] })
         .first(where: { Self.measures.contains($0.measure) })
@@ -45,14 +55,33 @@ struct Sharding {
     fullest = (usage.measure, usage.demand * workload.growth, usage.limit)
   }
 
-  /// A new row, or one part of a split amount, can go wherever its transaction already writes. Any other
-  /// item has its stated key, or else its own ID.
-  private mutating func assignKeys(split: Set<String>) {
-    let movable = items.filter {
-      split.contains($0.name) || $0.value.key == nil && $0.invariants.isEmpty && $0.onlyAccumulates
+  /// An item has its stated key, or else the field by which it is listed, or else its own ID. A new row, or one part
+  /// of a split amount, goes wherever its transaction already writes.
+  private mutating func assignKeys(split: Set<String>, _ workload: Workload) {
+    for item in items {
+      let field =
+        item.value.key == nil && item.invariants.isEmpty ? item.listingField(workload) : nil
+      if field != nil { listed.append(item) }
+      keys[item.name] = item.value.key?.value ?? field ?? "\(item.name)-id"
     }
-    let fixed = items.filter { !movable.contains(identical: $0) }
-    for item in items { keys[item.name] = item.value.key?.value ?? "\(item.name)-id" }
+    let open = items.filter { $0.value.key == nil && !listed.contains(identical: $0) }
+    let movable = items.filter {
+      split.contains($0.name)
+        || open.contains(identical: $0) && $0.invariants.isEmpty && $0.onlyAccumulates
+    }
+    var fixed = items.filter { !movable.contains(identical: $0) }
+    // Rows without an invariant can take the key of the rows that they are written with. Two contended items cannot.
+    for item in open
+    where fixed.contains(identical: item) && !item.isContended && !item.isBusinessRecord {
+      guard
+        let partner = item.writers.lazy.flatMap(\.writes).first(where: {
+          $0 !== item && fixed.contains(identical: $0)
+        })
+      else { continue }
+      keys[item.name] = keys[partner.name]
+      fixed.removeAll { $0 === item }
+      joined = unique(joined + [partner, item])
+    }
     for item in movable {
       let partner = item.writers.lazy.flatMap(\.writes).first(where: fixed.contains(identical:))
       guard let partner, keys[partner.name] != keys[item.name] else { continue }
@@ -70,14 +99,17 @@ struct Sharding {
         "coordinated_by": "two-phase-commit", "progress": "durable",
       ])
     }
-    let unkeyed = items.filter { $0.value.key == nil && !companions.contains(identical: $0) }
+    let unkeyed = items.filter {
+      $0.value.key == nil && !(companions + listed + joined).contains(identical: $0)
+    }
     let keyed = items.filter { !companions.contains(identical: $0) }.groups { keys[$0.name] }
     let own: Figures = [
       "keys": keyed.isEmpty
         ? nil : English.list(keyed.map { "\($0.labels) by \(code(keys[$0[0].name] ?? ""))" }),
       "companions": codes(companions.map(\.name)), "crossing": codes(crossing.map(\.name)),
       "scattered": codes(unique(store.readers).filter(readsEveryShard).map(\.name)),
-      "identified": codes(unkeyed.map(\.name)),
+      "identified": codes(unkeyed.map(\.name)), "listed": codes(listed.map(\.name)),
+      "joined": codes(joined.map(\.name)), "synced": codes(synced.map(\.name)),
       "unique": codes(items.filter { $0.invariants.contains(.unique) }.map(\.name)),
     ]
     return own.merging(Self.figures(count, fullest, of: store)) { $1 }
@@ -113,5 +145,14 @@ struct Sharding {
       "primary": store.isSourceOfTruth ? "" : nil,
       "least": count > max(2, whole(load / each)) ? "" : nil,
     ]
+  }
+}
+
+extension DataNode {
+  /// The first field of the busiest query that lists its rows.
+  fileprivate func listingField(_ workload: Workload) -> String? {
+    readers.sorted { workload.rate(of: $0) > workload.rate(of: $1) }.lazy.flatMap(\.plan.reads)
+      .first { $0.item === self && $0.query.value == .list && !$0.queryFields.isEmpty }?.queryFields
+      .first
   }
 }

@@ -232,6 +232,15 @@ extension DataNode {
     isBounded || !invariants.isDisjoint(with: [.unique, .exactlyOne, .sequentialID, .sumPreserved])
   }
 
+  /// The bytes of one value: as stated, or else its share of the stated size.
+  var valueSize: Double? {
+    if let stated = value.itemSize { return Double(stated.value.bytes) }
+    guard let total = value.size?.value.bytes, let count = value.items?.value, count > 0 else {
+      return nil
+    }
+    return Double(total) / Double(count)
+  }
+
   var isEscrowed: Bool { value.escrow?.value == true }
   var isLog: Bool { value.type?.value == .log }
   var isCounter: Bool { value.type.map { $0.value == .counter } ?? isOf(.counter) }

@@ -48,7 +48,9 @@ extension OperationNode {
   /// The timeouts that must expire before a failed worker's lock, row, message or partition is
   /// released.
   package var claims: [Wait] {
-    let messages = consumes.flatMap { taken -> [Wait?] in
+    // A message that is acknowledged on delivery is never delivered again.
+    let messages = consumes.filter { $0.ack.value != .beforeProcessing }.flatMap {
+      taken -> [Wait?] in
       let stated = Wait(
         taken.entry.value.visibilityTimeout, "consumes.\(taken.event).visibility_timeout", of: self)
       guard stated == nil, let broker = taken.store else { return [stated] }

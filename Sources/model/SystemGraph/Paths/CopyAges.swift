@@ -64,7 +64,9 @@ package struct CopyAges {
           return DataAge(lags: [.init(writer)], isDeferred: true)
         }
         let wait = updates.allSatisfy { $0 == .delete } ? nil : writer.deferral
-        return DataAge(waits: [wait], isDeferred: wait != nil)
+        let isQueued = wait != nil && !writer.consumes.isEmpty
+        return DataAge(
+          waits: [wait], lags: isQueued ? [.init(writer)] : [], isDeferred: wait != nil)
       })
   }
 
@@ -169,7 +171,7 @@ package struct CopyAges {
           // copy.
           let isCounted = upstream.waits.contains { $0.owner == origin.name && $0.key == "every" }
           let run = DataAge(
-            waits: isCounted ? [] : origin.cycle,
+            waits: isCounted ? [] : origin.longestCycle,
             lags: origin.value.every == nil ? [.init(origin)] : [],
             obstacle: worst(origin.inputs.map(\.loss), dropped), isDeferred: true)
           return Feed(origin: nil, age: upstream + run + hops)

@@ -3,7 +3,7 @@ import SystemModel
 extension OperationNode {
   /// Whether the spec prefers a repeated call to a lost one. Stated retries say so only for background
   /// work that moves no money, because a repeated payment is the worse failure.
-  package var mayRepeatCalls: Bool {
+  package var acceptsRepeats: Bool {
     let isTolerated =
       value.tolerates.values.contains(.duplicate)
       || plan.steps.contains { !$0.calls.isEmpty && $0.tolerates.contains(.duplicate) }
@@ -13,6 +13,23 @@ extension OperationNode {
       && plan.requirements.exactlyOnce?.value != true
       && !(reads + writes).contains { $0.value.dataClass?.value == .money }
     return isTolerated || value.idempotent?.value == true || isRetried
+  }
+
+  /// Whether a call with an unknown outcome may be repeated. A consumer that must finish has to repeat it, unless
+  /// the spec asks for exactly once, or its work concerns money, orders, bookings or stock.
+  package func mayRepeatCalls(in graph: Graph) -> Bool {
+    guard !acceptsRepeats else { return true }
+    let mustFinish =
+      plan.requirements.deadline != nil || writes.contains { !$0.value.transient.isEmpty }
+    guard mustFinish, !consumes.isEmpty, value.idempotent == nil else { return false }
+    let senders = graph.operations.filter { sender in
+      sender.publishes.contains { sent in consumes.contains { $0.event == sent.event } }
+    }
+    let costly: [DataClass?] = [.money, .order, .booking, .inventory]
+    return plan.requirements.exactlyOnce?.value != true
+      && !(reads + writes + senders.flatMap(\.writes)).contains {
+        costly.contains($0.value.dataClass?.value)
+      }
   }
 
   /// Whether one process stamps every write to the operation's items, so that no two clocks can disagree.

@@ -55,6 +55,12 @@ extension OperationNode {
     [interval, batchWait].compactMap(\.self) + runTime
   }
 
+  /// The same waits, in which a scheduled run of unknown duration takes until its own deadline.
+  var longestCycle: [Wait] {
+    let deadline = value.every == nil || !runTime.isEmpty ? nil : value.requirements?.value.deadline
+    return cycle + [Wait(deadline, "requirements.deadline", of: self)].compactMap(\.self)
+  }
+
   /// The operation's duration, or else the declared times of its steps or callees.
   private var runTime: [Wait] {
     func duration(of operation: OperationNode) -> Wait? {

@@ -19,6 +19,15 @@ extension StoreNode {
       && 2 * nodes.largestGroup(by: \.region) <= nodes.voters.count
   }
 
+  /// Whether the leader's region has too few voters to acknowledge a write.
+  package var waitsForAnotherRegion: Bool {
+    let near = nodes.voters.count {
+      scheme.votes(at: $0.place) && $0.place.region == nodes.leader?.region
+    }
+    return scheme.hasLeader && nodes.regions.count > 1 && !places.contains(where: spans)
+      && Access(self).write.quorum.answers > near
+  }
+
   /// The number of independent installations of the store. A region with a `count` represents that
   /// many sites or devices.
   package func deployments(in description: SystemDescription) -> Int {

@@ -290,7 +290,7 @@ package struct BuildSteps {
       operations.filter(needsDescription).map {
         ProtocolText(operation: $0, blueprints: target.blueprints).markdown
       }, lifecycle: diagram?.withoutUnusedTransitions,
-      tests: ["a crash leaves no transaction half done"])
+      tests: ["a crash leaves no partial transaction"])
   }
 
   /// Whether the operation needs a description, because neither the spec nor another step gives

@@ -78,10 +78,17 @@ struct ProtocolText {
       "stop unless the row of \(code($0.item.name)) is \(either($0.states))"
     }
     let locksPolled = isLocked && step.writes.contains { $0.item === operation.polledItem }
+    // A row whose state changes is locked first, if the step reads only other items.
+    let changed = step.writes.filter { $0.newState != nil && !$0.states.isEmpty }.map(\.item.name)
+    let locksChanged =
+      isLocked && !locksPolled && !changed.isEmpty && !reads.isEmpty
+      && !step.writes.contains { reads.contains($0.item.name) }
+    let first =
+      locksPolled ? ["lock that row"] : locksChanged ? ["lock the row of \(list(changed))"] : []
     let reading =
-      (locksPolled ? ["lock that row"] : [])
+      first
       + (reads.isEmpty
-        ? [] : ["\(isLocked && !locksPolled ? "lock and read" : "read") \(list(reads))"]) + tests
+        ? [] : ["\(isLocked && first.isEmpty ? "lock and read" : "read") \(list(reads))"]) + tests
     let calls = step.calls.map { call($0, in: step) }
     var writes = step.writes.map(write)
     let sent = step.publishes + events
