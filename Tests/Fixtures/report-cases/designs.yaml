@@ -1,0 +1,205 @@
+# Specs without stores. `ReportCaseTests` requires each phrase of `says` in the default report, and none of `omits`.
+
+bulk content of unknown value size goes to an object store:
+  spec: |
+    data: {pages: {class: content, size: 500TB}}
+    operations: {save: {rate: 100/s, writes: [pages]}}
+  says: [object store, set `item_size`]
+  omits: [shards]
+
+large values are served from a CDN at a low rate too:
+  spec: |
+    data: {images: {class: content, items: 600, size: 40GB}}
+    operations: {put: {rate: 1/min, writes: [images]}, get: {rate: 40/s, reads: [images]}}
+  says: [CDN, 2.7 GB/s]
+
+uncached bulk reads state their bandwidth:
+  spec: |
+    data: {maps: {class: content, items: 1M, size: 50GB}}
+    operations: {put: {rate: 1/s, writes: [maps]}, get: {rate: 4k/s, reads: [maps], requirements: {consistency: linearizable}}}
+  says: [transfer about 200 MB/s]
+
+long lists that may lag are cached:
+  spec: |
+    data: {scores: {type: counter, items: 25M}}
+    operations:
+      add: {rate: 100/s, writes: {scores: {update: increment}}}
+      top: {rate: 20k/s, reads: {scores: {query: list, by: [season, points], rows: 100}}, requirements: {staleness: 5s}}
+  says: [Cache for `top`]
+
+rows that change every second are locked:
+  spec: |
+    data: {book: {class: inventory, items: 200}}
+    operations: {order: {rate: 2k/s, reads: [book], writes: [book]}}
+  says: [Lock the rows, set `hottest_key`]
+  omits: [retry on a conflict]
+
+a failed event is not overtaken if order is required:
+  spec: |
+    data: {book: {class: other}}
+    operations:
+      change: {rate: 5k/s, writes: [book], publishes: [Changed]}
+      feed: {consumes: [Changed], requirements: {ordering: per-key}}
+  says: [with all later events of its key]
+  omits: [to a dead-letter queue]
+
+a log has no visibility timeout:
+  spec: |
+    services: {sites: {external: true, latency: {p50: 400ms, p99: 8s}}}
+    data: {seen: {class: other}}
+    operations:
+      add: {rate: 4k/s, writes: [seen], publishes: [Found]}
+      count: {consumes: [Found]}
+      crawl: {consumes: [Found], idempotent: true, calls: [sites]}
+  says: [A log has offsets, doubled so that a backlog drains]
+  omits: [visibility timeout, can detect a repeat]
+
+a device follows each shard with its own cursor:
+  spec: |
+    topology: {regions: {eu: {zones: [a, b, c]}, laptop: {kind: device}}}
+    data: {notes: {class: other, size: 40TB, item_size: 1kB}}
+    operations: {edit: {from: [laptop], rate: 200/s, reads: [notes], writes: [notes], requirements: {on_partition: continue}}}
+  says: [a cursor for each shard]
+
+work that must finish repeats its call:
+  spec: |
+    services: {sandbox: {external: true}}
+    data: {runs: {class: other}}
+    operations:
+      submit: {rate: 10/s, writes: [runs], publishes: [Submitted]}
+      judge: {consumes: [Submitted], calls: [sandbox], requirements: {deadline: 5m}}
+  says: ["call, then acknowledge", may receive a call twice]
+
+a call for an order is repeated only if it had no effect:
+  spec: |
+    services: {cards: {external: true}}
+    data: {orders: {class: order}, receipts: {class: blob}}
+    operations:
+      buy: {rate: 10/s, writes: [orders], publishes: [Bought]}
+      charge: {consumes: [Bought], calls: [cards], writes: [receipts], publishes: [Charged], requirements: {deadline: 5m}}
+  says: [at-most-once send, only a call that certainly had no effect, Store any object of `receipts`]
+  omits: [writes to `receipts` in the same transaction, Add `Charged` to the outbox]
+
+a key names the change and not the entity:
+  spec: |
+    services: {court: {external: true, idempotency_keys: true}}
+    data: {exhibits: {class: other}}
+    operations: {move: {rate: 5/s, writes: [exhibits], publishes: [Moved]}, inform: {consumes: [Moved], calls: [court]}}
+  says: [ID of the change]
+
+a rebuild is versioned and its load is named:
+  spec: |
+    data: {log: {class: telemetry, type: log}, hints: {class: other, items: 100M, derived_from: log}}
+    operations:
+      add: {rate: 10/s, writes: [log]}
+      rebuild: {every: 1h, duration: 25m, reads: [log], writes: [hints]}
+  says: [write a new version, "67,000/s"]
+
+the closing row is locked first:
+  spec: |
+    data: {auctions: {class: other, states: [open, closed]}, bids: {class: order}}
+    operations:
+      bid: {rate: 10/s, reads: {auctions: {state: open}}, writes: {bids: {update: append}}}
+      close: {every: 1s, reads: [bids], writes: {auctions: {from: open, to: closed}}, publishes: [Won]}
+  says: [lock the row of `auctions`]
+  omits: [lock and read `bids`]
+
+rows are sharded by the field that lists them:
+  spec: |
+    data: {mail: {class: messages, items: 20000M, size: 30TB}}
+    operations:
+      put: {rate: 1k/s, writes: [mail]}
+      inbox: {rate: 1k/s, reads: {mail: {query: list, by: [user-id, received-at], rows: 50}}}
+  says: [Shard `mail` by `user-id`]
+  omits: [each read goes to every shard]
+
+rows without an invariant share the key of their transaction:
+  spec: |
+    data: {swipes: {class: other}, matches: {class: other, invariants: [unique]}}
+    operations: {swipe: {rate: 25k/s, reads: [swipes], writes: [swipes, matches]}}
+  says: [can share a shard key]
+  omits: [Use two-phase commit]
+
+a write in two shards is counted as such:
+  spec: |
+    data: {stock: {class: inventory, key: sku}, wallets: {class: money, key: user}}
+    operations: {buy: {rate: 25k/s, writes: [stock, wallets]}}
+  says: [counting each shard that `buy` writes]
+
+appended webhooks need no two-way merge:
+  spec: |
+    services: {smtp: {external: true}}
+    data: {mail: {class: messages}}
+    operations:
+      receive: {rate: 10/s, called_by: [smtp], writes: [mail]}
+      send: {rate: 10/s, writes: [mail], publishes: [Queued]}
+      relay: {consumes: [Queued], calls: [smtp]}
+  omits: [only echoes]
+
+overwritten readings are not loaded from a log:
+  spec: |
+    data: {position: {class: telemetry, items: 10M, size: 2GB}}
+    operations: {report: {rate: 300k/s, writes: {position: {update: overwrite}}, requirements: {data_loss: 1m}}}
+  says: [memory]
+  omits: [load them in batches]
+
+reads behind a loader lag:
+  spec: |
+    data: {clicks: {class: telemetry}}
+    operations:
+      click: {rate: 50k/s, writes: [clicks]}
+      show: {rate: 1/s, reads: [clicks], requirements: {staleness: 30s}}
+  says: ["`load-clicks` lags"]
+  omits: [leader read | linearizable]
+
+a retried reading carries a version:
+  spec: |
+    data: {status: {class: telemetry, items: 3M}}
+    operations: {report: {rate: 500/s, retries: 3, writes: {status: {update: overwrite}}}}
+  says: [only with a higher number]
+  omits: [request ID]
+
+a job without a duration takes until its deadline:
+  spec: |
+    data: {strings: {class: content}, bundles: {class: content, derived_from: strings}}
+    operations:
+      edit: {rate: 1/s, writes: [strings]}
+      build: {every: 5m, reads: [strings], writes: [bundles], requirements: {deadline: 4m}}
+      fetch: {rate: 10/s, reads: [bundles], requirements: {staleness: 15m}}
+  says: [9 min]
+
+objects are stored in both regions:
+  spec: |
+    requirements: {data_loss: none, survive: region, recovery_time: 1h}
+    topology: {regions: {north: {zones: [a, b, c]}, south: {zones: [a, b, c]}}, links: [{between: [north, south], rtt: 25ms}]}
+    data: {exhibits: {class: other}, photos: {class: blob, size: 60TB}}
+    operations: {book: {rate: 2/s, writes: [photos, exhibits]}}
+  says: [in two regions yourself]
+  omits: [only two regions, does not meet]
+
+an older result cannot replace a newer one:
+  spec: |
+    data: {crossings: {class: other, type: log}, splits: {class: other, derived_from: crossings}}
+    operations:
+      record: {rate: 10/s, writes: [crossings], publishes: [Crossed]}
+      compute: {consumes: [Crossed], reads: [crossings], writes: [splits]}
+  says: [the older result can commit last]
+
+one writing region keeps a leader:
+  spec: |
+    topology: {regions: {cloud: {zones: [a, b, c]}, plant: {zones: [a, b]}}, links: [{between: [cloud, plant], rtt: 45ms}]}
+    data: {scans: {class: other, type: log}}
+    operations:
+      pack: {from: [plant], rate: 30/s, writes: [scans], requirements: {on_partition: continue}}
+      trace: {from: [cloud], rate: 1/s, reads: [scans], requirements: {staleness: 1h}}
+  says: [a primary in `plant/a`]
+  omits: [leaderless]
+
+a standby that may be skipped does not have every write:
+  spec: |
+    topology: {regions: {uk: {zones: [a, b]}}}
+    requirements: {survive: zone}
+    data: {plots: {class: other}}
+    operations: {assign: {rate: 1/s, writes: [plots]}}
+  says: [continues alone]
+  omits: [a standby has each of them]
