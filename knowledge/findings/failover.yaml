@@ -85,8 +85,8 @@
         Power off the old leader of {store.name} before each promotion. Despite the declared fencing, it accepts writes
         while it is partitioned.
     - say: >-
-        Fence the old leader before promoting a new one: power it off once a majority of observers agree.
-        Alternatively, detach its storage, or have it stop when its lease expires. Synchronous replication is not enough,
+        Fence the old leader before promoting a new one: have it stop when its lease from a majority of observers expires.
+        Powering it off works only while its zone is reachable. Synchronous replication is not enough,
         because the old leader still acknowledges writes if a standby is on its side of the partition.
   edit: ".failover.fencing: stonith"
   points: [store.failover.fencing, store.settings, store.failover.mode, store.guarantees.fails_over]

@@ -507,6 +507,8 @@
     estimate: operation.availability_estimate
   when:
     - known(target) && known(estimate)
+    # No client waits for a consumer, whose events stay in their queue.
+    - size(operation.consumes) == 0
     - 1.0 - estimate > 2.0 * (1.0 - target)
     - size(single_nodes) > 0
     - "!(known(operation.rate) && operation.rate < 0.02)"
@@ -1030,7 +1032,7 @@
           Have one leader or a majority quorum check each change to {names(at_risk)} as it is written. Reject
           {operation.name} requests while that is unreachable, and set `on_partition: refuse`.
         cost:
-          - say: Clients on the other side get errors until the partition heals.
+          - say: Clients that cannot reach the leader or a majority get errors until the partition heals.
           - if: apart.exists(d, d.stores.exists(s, s.region_count > 1))
             also: Requests also wait for round trips to another region.
         edit:
@@ -1049,7 +1051,9 @@
         record: "data.{operation.bounded_writes}.escrow: true"
         pattern: crdt-counters
       - if: at_risk.all(d, d.invariants == ['unique'] && d.only_appended)
-        to: If the system chooses the value, give each node its own prefix, or lease ranges of values to it in advance.
+        to: >-
+          If the system chooses the value, give each node a prefix that is never reused, or lease ranges of values to it in
+          advance. That needs no check, so remove `unique` from the spec, and no requirement is relaxed.
         favours: availability
         stance: ap
         cost: Values are then unique without coordination, but users cannot choose them, and they are not in order.

@@ -227,9 +227,9 @@
     - users.exists(o, ttl > o.requirements.staleness)
   unless: store.cache.invalidation in ['before-ack', 'stream']
   message:
-    - if: known(store.cache.invalidation) && store.cache.invalidation in ['none', 'ttl']
+    - if: known(store.cache.invalidation) && store.cache.invalidation == 'none'
       say: "{store.name} keeps entries for {ttl}, and the spec declares no invalidation when the data changes."
-    - say: An entry in {store.name} that misses its invalidation stays stale for up to {ttl}.
+    - say: An entry in {store.name} that is not invalidated stays stale for up to {ttl}.
     - also: "{names(strict)} {pick(strict, 'needs', 'need')} fresher data. The strictest staleness bound is {limit}."
   why: >-
     Without invalidation, only the TTL limits how stale a cache hit can be. If the entry came from a lagging source, it

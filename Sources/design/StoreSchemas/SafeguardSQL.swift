@@ -45,8 +45,10 @@ package struct SafeguardSQL {
     case ("idempotency_key", _):
       // Never expire the idempotency keys of a `once_per` step, or the step could run again.
       let expires = operation.plan.steps.allSatisfy { $0.oncePer == nil }
+      // A job's key names the record too, or its second record would count as a duplicate.
       let record = IdempotencyKeys(name: "idempotency_keys").insert(
-        value, of: operation.name, window: nil, keepsResponse: false, expires: expires)
+        value == "period" ? "record-and-period" : value, of: operation.name, window: nil,
+        keepsResponse: false, expires: expires)
       let duplicate = dialect == .mySQL ? "it fails with error 1062" : "it inserts no row"
       return commented(
         "Run this in the same transaction as the write. The primary key is (idempotency_key, operation).\n"

@@ -24,9 +24,17 @@ package struct StatedRequirement: Sendable {
   package var conclusion: Conclusion {
     worst?.conclusion
       ?? .notShown(
-        kind == .latency
-          ? "no request inherits it, and background work takes a `deadline`"
-          : "it applies to none of the operations")
+        inapplicability)
+  }
+
+  private var inapplicability: String {
+    switch kind {
+    case .latency: "no request inherits it, and background work takes a `deadline`"
+    case .ordering: "it is checked where data is written or events are handled, so state it there"
+    case .consistency, .session, .staleness:
+      "it is checked where data is read, so state it on the readers"
+    default: "it applies to none of the operations"
+    }
   }
 
   package var status: Conclusion.Status { conclusion.status }

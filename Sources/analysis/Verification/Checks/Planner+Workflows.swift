@@ -29,12 +29,26 @@ extension Planner {
         !writers(of: item.cell) { $0.update == .delete }.isEmpty
           // Skip coordination data that expires, because it is meant to be created again.
           && (item.expiresAfter == nil || item.dataClass != .coordination)
+          && !isReissued(item, by: changers)
       }
     guard applies, !changers.isEmpty else { return [] }
     let groups = workflowGroups(property, seeds: changers, cell: item.cell)
     guard property == .noResurrection, var existing = groups.last else { return groups }
     existing.startsWithRow = true
     return groups + [existing]
+  }
+
+  /// Whether a delete frees a unique value that only a new request, with its own idempotency key, inserts again.
+  private func isReissued(_ item: AbstractDesign.Item, by changers: [Int]) -> Bool {
+    let (deleters, inserters) = (
+      writers(of: item.cell) { $0.update == .delete },
+      writers(of: item.cell) { $0.update == .append }
+    )
+    return item.isUnique
+      && changers.filter { !deleters.contains($0) }.allSatisfy { index in
+        guard case .request = design.operations[index].trigger else { return false }
+        return inserters.contains(index) && design.operations[index].hasKey
+      }
   }
 
   /// Returns a group that runs the workflow one run at a time, with a lost webhook as its only

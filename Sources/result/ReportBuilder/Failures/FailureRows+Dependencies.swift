@@ -102,7 +102,7 @@ extension FailureRows {
     }
     let outline = analysis.outlines[operation.record.path].first { $0.topic.id == "remote-calls" }
     return switch outline?.option.id {
-    case "saga" where service.value.idempotencyKeys?.value != true:
+    case "saga" where !service.takesKeys:
       "the outcome stays open until a lookup or a person settles it"
     case "intent-then-call", "saga": "the outcome stays open, and a job repeats the call"
     case "send-after-commit": "stays available, and its calls wait"

@@ -98,8 +98,9 @@ extension FailureRows {
     if key.separates(store.allRegions), harms.contains(.twoLeaders) {
       return "the writes to % on one side of a split brain"
     }
-    return harms.contains(.lostWrites) && failsWritableNode(of: store, key)
-      ? "possibly the latest writes to %" : nil
+    guard harms.contains(.lostWrites), failsWritableNode(of: store, key) else { return nil }
+    return store.copies == 1
+      ? "possibly the data on that node of %" : "possibly the latest writes to %"
   }
 
   /// Whether the failure takes down a node that accepts the store's writes. A zone or region outage

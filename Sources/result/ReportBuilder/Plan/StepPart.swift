@@ -24,7 +24,12 @@ struct StepPart: Sendable {
       + FixSelection.parts(of: plan.open(in: index)) { _ in nil }.map {
         StepPart(findings: $0.findings, fixes: [])
       }
-    let ordered = all.map { (part: $0, position: positions[$0.findings[0].fingerprint] ?? .max) }
+    // The instruction of a conflict is its first option, even if only its consequences remain open.
+    let lacksOption =
+      step.findings[0].choice != nil && !all.isEmpty
+      && all.allSatisfy { $0.fixes.isEmpty && $0.findings[0].choice == nil }
+    let ordered = (lacksOption ? [StepPart(findings: [step.findings[0]], fixes: [])] + all : all)
+      .map { (part: $0, position: positions[$0.findings[0].fingerprint] ?? .max) }
       .sorted { $0.position < $1.position }
     return merged(ordered.map(\.part), prose: prose).enumerated().map { position, part in
       StepPart(

@@ -166,7 +166,7 @@ struct LayoutAdvisor {
       var step = step(to: best, for: needs, by: search)
       if best.newZones > 0, hasZones, !store.isManaged, store.scheme.tolerance == .leaderBased {
         step.text +=
-          " If you cannot add a zone, keep a replica in each zone and fail over by hand. In that case, replace `survive` with the `recovery_time` that an operator can achieve."
+          " If you cannot add a zone, keep a synchronous standby in the other zone and fail over by hand. In that case, replace `survive` with the `recovery_time` that an operator can achieve."
       }
       if best.layout.isPromotedManually, store.scheme.isConsensus,
         let automatic = candidates.first(where: {

@@ -43,7 +43,10 @@ extension LayoutSearch {
       } else { "the other replicas continue" }
     let loss =
       layout.shape.has(.separate)
-      ? "the data of the failed one is unavailable" : "the latest writes can be lost"
+      ? "the data of the failed one is unavailable"
+        + (store.role == .broker
+          ? ", so keep each event at its sender until it is processed, and publish it again" : "")
+      : "the latest writes can be lost"
     return LayoutSummary(
       layout: layout, name: name(of: layout), survives: level,
       dataLoss: result(.dataLoss, "none")?.holds == true ? "no acknowledged write is lost" : loss,

@@ -46,14 +46,19 @@ extension RequirementCheck {
   private func history(of store: StoreNode, for writer: OperationNode, acceptsLoss: Bool) -> History
   {
     if let split = store.unfencedFailover { return .broken(split) }
-    let kept = durability(in: store, for: writer, within: 0, surviving: nil)
+    let required = writer.plan.requirements
+    let leavesRegion = required.survive?.value == .region && store.nodes.regions.count > 1
+    let kept = durability(
+      in: store, for: writer, within: 0, surviving: leavesRegion ? .region : nil)
     let isManual = store.scheme.isAutomatic != true
     if kept.lacksReplicationMode, store.value.failover != nil, store.product == nil, !isManual {
       return acceptsLoss ? .lossAccepted(store) : .notExamined(kept)
     }
     guard kept.status == .notMet else { return .kept }
     if acceptsLoss { return .lossAccepted(store) }
-    return isManual ? .leftToOperator(store) : .broken(kept.with(caveat: .lostWrite))
+    // An operator can wait for the old primary only if no requirement calls for a recovery.
+    let mayWait = isManual && required.survive == nil && required.recoveryTime == nil
+    return mayWait ? .leftToOperator(store) : .broken(kept.with(caveat: .lostWrite))
   }
 
   /// Downgrades or qualifies `conclusion` if a failover can break any of `histories`.

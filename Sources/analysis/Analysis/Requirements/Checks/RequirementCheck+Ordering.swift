@@ -250,6 +250,13 @@ extension RequirementCheck {
     switch taken.ordering.value {
     case .total: return .met("\(source) delivers \(event) in one order")
     case .perKey where level != .total:
+      let keyless = consumer.plan.calls.filter { $0.mayHaveSideEffect && !$0.service.takesKeys }
+        .map(\.service)
+      if !keyless.isEmpty {
+        return .metIf(
+          "\(unique(keyless).labels) rejects an older version, because a call that timed out can arrive after a later one"
+        )
+      }
       return .met("\(source) delivers each key of \(event) in order, to one worker")
     case .perKey, .unordered:
       return .notMet(
