@@ -127,7 +127,9 @@ options:
         say: Take a daily backup into a separate account, and test a restore.
         detail: Alert if a backup fails.
       - if: objects
-        say: Turn on versioning, copy the objects to a separate account, and test a restore.
+        say: >-
+          Turn on versioning, and expire old versions. Unless the objects can be recreated, copy them to a separate account,
+          which doubles their cost, and test a restore.
         detail: >-
           In both places, expire the versions of a deleted object after 30 days, or sooner if the data must be erased
           sooner.

@@ -391,7 +391,7 @@ options:
   broker-transaction:
     title: Broker transaction
     edits: {idempotency_key: event-id}
-    build: [{checklist: message-duplicated, say: "Acknowledge the event in the transaction that handles it, so that a repeat cannot happen."}]
+    build: [{checklist: message-duplicated, say: "Acknowledge the event in the transaction that handles it, or else store its ID with the write."}]
     summary: The input offset and the results are committed atomically within the broker.
     excluded:
       - if:

@@ -382,6 +382,16 @@
             Divide each busy amount of $subject among $parts rows, so that each gets $each. Take from one at random, within that
             row's bound. If it is short, try the others before you reject the request.
         - Once every share is used up, reject requests from memory, and check again every second.
+    busy-row:
+      title: A busy row
+      summary: The row cannot be divided, because its writers read it or replace it.
+      supported: [{if: "true", strength: weak, why: Nothing else relieves the row.}]
+      rewrite: busy-row
+      caveats:
+        - >-
+          **One row of $subject gets $hot, and may take only $limit,** because each commit holds it for up to $hold. Write it once for each
+          request, as the last statement. If it holds an amount, declare `update: decrement` without the read, and the design
+          divides it among several rows.
 
 - topic: closing-reads
   for: operation
@@ -480,6 +490,12 @@
           say: >-
             Store each row with its partition and position in the log. When a loader takes over a partition, it reads the
             highest position that each shard has stored, and skips up to it there, so that a replayed batch adds nothing.
+      confirm:
+        - if: logs
+          say: >-
+            Do the readers of $logs only follow it in order? Then the partitioned log itself is its store, and it needs no loader
+            and no database. Keep the log for the whole retention, read by offset, and reject duplicates by each producer's
+            sequence number.
       caveats:
         - checklist: message-duplicated
           if: approximate
@@ -747,7 +763,9 @@
     is_appended: data.is_log || known(data.class) && data.class in ['telemetry', 'audit-log']
   when:
     - is_appended && data.total_size >= 2000000000000.0
-    - data.keep_for >= duration('8760h') || data.expires_after >= duration('8760h')
+    - any:
+        - data.keep_for >= duration('8760h') || data.expires_after >= duration('8760h')
+        - size(data.readers) == 0 && data.total_size > 10000000000000.0 && !known(data.keep_for) && !known(data.expires_after)
   asks: Where do the old rows of {data.name} live?
   options:
     one-tier:

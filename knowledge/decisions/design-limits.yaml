@@ -74,6 +74,21 @@
             If both sides edit a row, merge by field against the last synchronized values, and keep the later change of
             a field. Ignore a webhook that only echoes the values that you sent, and publish no event for it.
 
+- topic: unreferenced-objects
+  for: operation
+  stage: safeguards
+  when:
+    - known(operation.every) && known(operation.update) && operation.update == 'delete' && operation.reads.exists(d, !d.is_blob)
+    - operation.writes.exists(d, d.is_blob && d.writers.exists(o, o.name != operation.name))
+  asks: What keeps {operation.name} from deleting an object that is about to be used?
+  options:
+    grace-period:
+      title: A grace period
+      summary: Only objects that have long been unreferenced are deleted.
+      build:
+        - >-
+          An object exists before the row that refers to it. Mark an unreferenced object first, and delete it only if it is
+          still unreferenced after the longest upload, such as a week later. Let no new row refer to a marked object.
 - topic: counted-downloads
   for: operation
   stage: safeguards

@@ -193,7 +193,8 @@
       build:
         - >-
           In one transaction, insert a row into $table with the parameters and the first step. Derive its ID from
-          $identity. In that transaction, reserve any limited resource that the request uses.
+          $identity.
+        - {if: reserved, say: "In that transaction, reserve what the request takes from $reserved."}
         - &pending
           if: pending
           say: Respond with `pending` and the row's ID, by which the client asks for the outcome. A worker claims the row, and does the rest.
@@ -301,7 +302,7 @@
           say: Give up after $span, as `retries` says, and alert.
         - checklist: message-duplicated
           if: repeats
-          say: $callee can receive duplicate or out-of-order requests.
+          say: $callee can receive duplicate or out-of-order requests. If their order matters, send a version that it can compare.
         - checklist: message-duplicated
           if: [keyed, own]
           say: $own must store each key with its effect, and return the first result for a repeat.
@@ -707,8 +708,9 @@
       build:
         - if: replaces
           say: >-
-            A retry can arrive after a newer webhook. Store the version that $sender gives each change, and apply only a higher
-            one. If it gives none, fetch the current state from $sender, one fetch at a time for each row.
+            A retry can arrive after a newer webhook. Store the version or time that $sender gives each change, and apply only a
+            higher one. Have every other writer of that row test it too.
+        - {if: [replaces, asks], say: "If it gives none, fetch the current state from $sender, one fetch at a time for each row."}
         - if: transitions
           say: >-
             If the row is missing or not yet in the expected state, do not discard the webhook. Store it and

@@ -71,7 +71,8 @@
   for: data
   stage: safeguards
   when:
-    - known(data.size) && data.total_size > 10000000000000.0 && !known(data.item_size) && !known(data.items)
+    - known(data.size) && !known(data.item_size) && !known(data.items)
+    - "data.total_size > (known(data.class) && data.class == 'content' ? 100000000000.0 : 10000000000000.0)"
     - data.could_be_object && !known(data.expires_after) && !known(data.keep_for)
   asks: How large is one value of {data.name}?
   options:
@@ -81,7 +82,7 @@
       confirm:
         - >-
           How large is one value of $subject? From 100 kB, the values belong in an object store, which needs no shards and
-          costs far less. Smaller ones stay in the database. Set `item_size`.
+          costs far less. The design and its latencies assume small rows. Set `item_size`.
 
 - topic: unknown-copy-size
   for: data

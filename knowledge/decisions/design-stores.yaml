@@ -337,8 +337,10 @@
     is_distant_content: >-
       may_be_cached && known(operation.requirements.latency) && sources.all(d, known(d.class) && d.class == 'content') &&
       topology.regions.exists(r, known(r.kind) && r.kind == 'clients' && r.name in operation.client_regions)
-    is_small: sources.all(d, d.total_size <= 250000000.0 && (d.total_size > 0.0 || known(d.class) && d.class == 'configuration'))
-    fits_each_process: may_be_cached && is_small && operation.peak_rate > 5000.0 && sources.all(d, d.peak_writes <= 10.0)
+    is_small: >-
+      sources.all(d, d.total_size <= 250000000.0 && (d.total_size > 0.0 || known(d.items) && d.items <= 100000 && !d.is_blob ||
+      known(d.class) && d.class == 'configuration'))
+    fits_each_process: may_be_cached && is_small && operation.peak_rate > 5000.0 && sources.all(d, d.peak_writes <= 100.0)
     # A writer may read other items from a replica if it must not wait for their region.
     may_read_locally: >-
       !operation.is_write || is_remote && size(operation.read_then_write) == 0 &&
@@ -505,6 +507,7 @@
           say: >-
             If the store is unreachable, the copy ages. Decide whether a request fails once the copy is older than its
             `staleness`.
+      confirm: [{if: unsized, say: "All of $unsized takes at most 250 MB. Set `size`."}]
     cdn:
       title: CDN
       decisive:
@@ -571,6 +574,12 @@
         - {if: keys, say: "Shard $keys, through a hash."}
         - if: companions
           say: Put each row of $companions in the shard that its transaction already writes, so that one shard commits both.
+        - if: polling
+          say: >-
+            An outbox row stays in the shard of its sender, so $polling cannot delete it in the transaction that handles it. Store
+            the event's ID with each write, in the shard of that write, and delete the row afterward.
+        - if: sequenced
+          say: Shard $sequenced by the key whose order is required, so that one shard numbers its rows and serves them in order.
         - if: synced
           say: >-
             Each shard numbers its own changes to $synced, so a device needs a cursor for each shard that it follows. Make the

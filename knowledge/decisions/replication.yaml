@@ -69,7 +69,7 @@ let:
   # Targets that log shipping cannot meet. A `survive` requirement already excludes a single node.
   one_node_misses_a_target: >-
     store.operations.exists(o, known(o.requirements.recovery_time) && o.requirements.recovery_time <
-    duration('1h') || known(o.requirements.data_loss) && o.requirements.data_loss < duration('1h') ||
+    duration('1h') || known(o.requirements.data_loss) && o.requirements.data_loss < duration('15m') ||
     known(o.requirements.on_partition) && !stands_beside_its_clients)
   # Consensus would need a different product, and would be unavailable without a majority.
   uptime_comes_first:
@@ -482,25 +482,25 @@ options:
         harm: lost-writes
         because: $stated must lose no acknowledged write.
         rules_out: asynchronous replication
-        do: commit each write on a synchronous standby
+        do: commit each write to $subject on a synchronous standby
         price: each commit waits for that standby
       - if: lossless
         harm: lost-writes
         because: The data of $lossless is too valuable to lose in a failover.
         rules_out: asynchronous replication
-        do: commit each write on a synchronous standby
+        do: commit each write to $subject on a synchronous standby
         price: each commit waits for that standby
       - if: level
         harm: downtime
         because: $subject must survive the loss of a $level.
         rules_out: a single node
-        do: commit each write on a synchronous standby
+        do: commit each write to $subject on a synchronous standby
         price: each commit waits for that standby
       - if: uptime
         harm: downtime
         because: An availability of $uptime leaves no time to restore $subject from a backup.
         rules_out: a single node
-        do: commit each write on a synchronous standby
+        do: commit each write to $subject on a synchronous standby
         price: each commit waits for that standby
     phrase: a primary with synchronous replication
     page: primary-backup

@@ -133,7 +133,8 @@ extension Approach {
     default:
       guard let index = decision.optionInUse else { return nil }
       let id = topic.options[index].id
-      return id == "single-leader" || id == "sequence" && stated?.ordering == nil ? nil : index
+      let isNumbered = stated?.ordering != nil && behavior?.writes != false
+      return id == "single-leader" || id == "sequence" && !isNumbered ? nil : index
     }
   }
 

@@ -249,6 +249,7 @@ struct StoreDescription {
     let detectors = store.watchedBy.filter { $0.value.onSuspect?.value == .failover }
     let isBuiltIn =
       store.product != nil && ["majority", "any-replica"].contains(store.provided[.failsOver])
+      && policy?.fencing == nil
     let decider =
       !detectors.isEmpty
       ? "The failure detector \(detectors[0].label)"

@@ -33,6 +33,15 @@ enum HotKeys {
     ]) { $1 }
   }
 
+  /// The load and the limit of a row that is too busy, if no batch or split relieves it.
+  static let unrelieved: Rewrite = { name, _, workload in
+    guard let item = workload.graph.item(name), !item.isSplittable,
+      item.writers.allSatisfy({ $0.value.batch == nil }),
+      let budget = budget(of: item, workload), budget.bound == .rowLock, budget.worstUtilization > 1
+    else { return nil }
+    return figures(of: budget)
+  }
+
   /// Makes requests wait for a busy row, instead of retrying on a conflict.
   static let queue: Rewrite = { name, sketch, workload in
     guard let operation = workload.graph.operation(name), operation.canLock(in: sketch) else {

@@ -46,6 +46,9 @@ enum LogFirst {
       "items": codes(items.map(\.name)), "loader": code(loader), "rate": rateText(rate),
       "size": countText(Double(size)), "wait": timeText(batch.wait),
       "key": key.map(code),
+      "logs": codes(
+        items.filter { $0.isLog && !$0.isOf(.analytics, .telemetry) && !$0.readers.isEmpty }.map(
+          \.name)),
       "id": isExact ? code(dedup["name"]?.text ?? "event-id") : nil,
       "approximate": isExact ? nil : "",
       "window": window.map(timeText),

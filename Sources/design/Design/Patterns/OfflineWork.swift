@@ -39,6 +39,8 @@ enum OfflineWork {
     if !connected.isEmpty {
       var online = value
       (online["from"], online["writes"]) = (.texts(connected), writes)
+      // With one server region, no link can separate those clients from their store.
+      if workload.input.regions.count < 2 { online["requirements", "on_partition"] = nil }
       sketch.addWorker("\(name)-online", beside: nil, online)
       value["from"] = .texts(regions)
     }

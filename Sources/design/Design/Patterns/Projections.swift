@@ -55,7 +55,8 @@ enum Projections {
     let writers = unique(sources.flatMap(\.writers)).filter { !$0.writes.contains(identical: item) }
     guard !writers.isEmpty else { return nil }
     let consumer = addConsumer(
-      of: writers, writing: [name: ["update": item.isLog || item.isCounter ? nil : "upsert"]],
+      of: writers, changing: sources.first,
+      writing: [name: ["update": item.isLog || item.isCounter ? nil : "upsert"]],
       &sketch, workload)
     let old = sources.filter { $0.home?.value.legacy?.value == true }
     let job =
@@ -98,7 +99,8 @@ enum Projections {
   }
 
   private static func addConsumer(
-    of writers: [OperationNode], writing writes: YAMLValue, _ sketch: inout Sketch,
+    of writers: [OperationNode], changing source: DataNode? = nil, writing writes: YAMLValue,
+    _ sketch: inout Sketch,
     _ workload: Workload
   ) -> String {
     var events: YAMLValue = [:]
@@ -113,7 +115,8 @@ enum Projections {
         events[source.event] = [:]
         continue
       }
-      let event = writer.publishes.first?.event ?? "\(writers[0].writes[0].name)-changed"
+      let event =
+        writer.publishes.first?.event ?? "\((source ?? writers[0].writes[0]).name)-changed"
       // Use change data capture if the store has no transactions for an outbox. An in-memory store
       // is an exception, because it has no log to capture.
       let needsCapture = writer.writes.filter { writes[$0.name] == nil }.compactMap(\.home).contains
@@ -144,7 +147,7 @@ enum Projections {
     let items = writes.keys.compactMap(workload.graph.item)
     let isBulk =
       rate > bulkRate && items.allSatisfy { $0.isOf(.analytics, .telemetry, .search) }
-      || items.contains { rate * ($0.hottestShare?.low ?? 0) > HotWrites.rowLimit }
+      || items.contains { 2 * rate * ($0.hottestShare?.low ?? 0) > HotWrites.rowLimit }
     // Wait for a batch to fill for at most half of the readers' tightest staleness bound.
     let wait = min(1, (items.flatMap(\.readers).compactMap(\.stalenessBound).min() ?? 2) / 2)
     var value: YAMLValue = ["consumes": events, "writes": writes]

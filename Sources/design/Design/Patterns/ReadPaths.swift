@@ -17,7 +17,7 @@ enum ReadPaths {
   private static let localLimit = 250e6
   /// The size from which a response is worth a conditional request, in bytes.
   private static let largeResponse = 100e3
-  /// The maximum number of configuration entries of unknown size assumed to fit in `localLimit`.
+  /// The maximum number of entries of unknown size assumed to fit in `localLimit`.
   private static let localEntries = 100_000
   /// The consistency requirements that REPEATABLE READ satisfies for a read-only transaction.
   private static let snapshotModels: Set = [
@@ -135,6 +135,17 @@ enum ReadPaths {
       while replicas.count < known + wanted {
         replicas.append(["place": .text(zones[replicas.count % zones.count]), "role": "learner"])
       }
+      // Readers that cannot fall back to the primary's region need a replica that outlasts a zone.
+      for region in unique(remote)
+      where operation.needsLocalReplicas(in: region, awayFrom: placement.regions[0], workload.input)
+      {
+        let used = replicas.compactMap { $0.text ?? $0["place"]?.text }
+        let free = workload.input.zones(of: region).filter { !used.contains($0) }
+        guard workload.input.zones(of: region).count - free.count < 2, let zone = free.first else {
+          continue
+        }
+        replicas.append(["place": .text(zone), "role": "learner"])
+      }
       sketch.stores[store]["replicas"] = .list(replicas)
     }
     let settings = stores.flatMap(\.placement.offering.staleSettings)
@@ -216,7 +227,7 @@ enum ReadPaths {
       let bytes = workload.load(of: item).bytes
       return bytes > 0
         ? bytes <= localLimit
-        : item.isOf(.configuration) && item.value.items?.value ?? 0 <= localEntries
+        : item.value.items.map { $0.value <= localEntries } ?? item.isOf(.configuration)
     }
     // Do not cache data that is stored on a device, because it is already local.
     guard items.count == all.count,
@@ -234,6 +245,8 @@ enum ReadPaths {
       $0 + Double($1.rows.value ?? 0) * Double($1.item.value.itemSize?.value.bytes ?? 0)
     }
     return [
+      "unsized": codes(
+        items.filter { workload.load(of: $0).bytes == 0 && !$0.isOf(.configuration) }.map(\.name)),
       "response": bytes >= largeResponse ? sizeText(rounded(bytes)) : nil,
       "bandwidth": sizeText(rounded(bytes * workload.rate(of: operation))) + "/s",
       "items": codes(items.map(\.name)), "ttl": timeText(ttl),
@@ -301,13 +314,16 @@ enum ReadPaths {
     }
   }
 
-  /// Puts a cache in front of items, and returns its TTL: half of the tightest staleness bound.
+  /// Puts a cache in front of items, and returns its TTL: at most half of the tightest staleness bound.
   private static func readThrough(
     _ cache: String, _ items: [DataNode], in operation: OperationNode, invalidation: YAMLValue,
     _ sketch: inout Sketch, _ workload: Workload
   ) -> Double {
     let bounds = items.flatMap(\.readers).compactMap(\.stalenessBound).filter { $0 >= 2 }
-    let ttl = min(longestTTL, (bounds.min() ?? 60) / 2).rounded(.down)
+    // The lag of a derived item uses up a part of the bound.
+    let age = DataAge.oldest(items.map(\.age))
+    let spare = (bounds.min() ?? 60) - age.waits.seconds
+    let ttl = max(1, min(longestTTL, spare / (age.isDeferred ? 4 : 2))).rounded(.down)
     sketch.stores[cache].fill([
       "cache": [
         "ttl": .time(ttl), "invalidation": invalidation, "coalesces_misses": "true",
@@ -322,5 +338,15 @@ enum ReadPaths {
     }
     sketch.operations[operation.name].fill(["reads_from": "cache", "load_shedding": "true"])
     return ttl
+  }
+}
+
+extension OperationNode {
+  /// Whether the operation must survive the loss of a zone of `region` without reading from `home`.
+  fileprivate func needsLocalReplicas(
+    in region: String, awayFrom home: String, _ input: DesignInput
+  ) -> Bool {
+    plan.requirements.survive != nil && input.entries(of: self).contains(region)
+      && input.roundTrip(region, home) > latencyTarget ?? .infinity
   }
 }

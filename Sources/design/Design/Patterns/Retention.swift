@@ -18,9 +18,10 @@ enum Retention {
 
   /// Moves rows to an object store once no operation needs them.
   static let coldTier: Rewrite = { name, sketch, workload in
-    guard let item = workload.graph.item(name), let lifetime = item.lifetime,
+    guard let item = workload.graph.item(name),
       item.value.transient.isEmpty, !workload.input.openStores.contains(item.home?.name ?? "")
     else { return nil }
+    let lifetime = item.lifetime ?? horizon
     let window = item.writers.compactMap { $0.value.key?.value.window?.value.inSeconds }.max() ?? 0
     let hot = max(item.readers.isEmpty ? hotTime.unread : hotTime.read, window + hotTime.margin)
     let bytes = workload.load(of: item).bytes

@@ -14,6 +14,7 @@ enum Rewrites {
     "buffered-counter": HotWrites.buffer,
     "slotted-counter": HotKeys.split,
     "queued-row": HotKeys.queue,
+    "busy-row": HotKeys.unrelieved,
     "lock-closing-row": RowLocks.closingRow,
     "chunked-batch": Batches.chunks,
     "rebuilt-copy": Batches.rebuild,

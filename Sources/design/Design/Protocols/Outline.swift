@@ -18,6 +18,8 @@ package struct Outline: Sendable {
     /// The time for which a row is kept so that it detects repeats, in seconds.
     package static let retention = 30 * 86400.0
     static let rowSize = 300.0
+
+    var bytes: Double { averageRate * Self.rowSize * Self.retention }
   }
 
   /// The timing of the recovery job that resumes unfinished attempts, in seconds.

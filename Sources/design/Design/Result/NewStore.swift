@@ -183,7 +183,7 @@ extension TargetDesign.NewStore {
           "Each region keeps a full copy of \(items), so apply every change in each of them.")
       }
     }
-    if placement.manualFailover != nil,
+    if placement.manualFailover != nil, !store.waitsForAnotherRegion,
       let items = codes(
         store.data.filter { $0.home === store && ($0.isContended || $0.isOf(.uniqueness)) }.map(
           \.name))

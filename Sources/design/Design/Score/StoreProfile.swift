@@ -127,7 +127,7 @@ struct StoreProfile {
     traffic.writtenBytes += 2 * table.averageRate * Outline.Table.rowSize
     // Add the table's size only to a known store size, because the default size already covers it.
     if load[.size] ?? 0 > 0 {
-      load[.size]? += table.averageRate * Outline.Table.rowSize * Outline.Table.retention
+      load[.size]? += table.bytes
     }
   }
 

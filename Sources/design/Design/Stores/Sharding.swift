@@ -16,6 +16,7 @@ struct Sharding {
   private var listed: [DataNode] = []
   private var joined: [DataNode] = []
   private var synced: [DataNode] = []
+  private var sequenced: [DataNode] = []
   private var count = 1
   private var fullest: (measure: LoadMeasure, load: Double, each: Double)?
 
@@ -33,6 +34,7 @@ struct Sharding {
     let isOver = capacity.usages.contains {
       Self.measures.contains($0.measure) && isOverCapacity($0.factor * workload.growth)
     }
+    let tables = workload.outlineTables.value.filter { $0.store == store.name }
     let isOneSequence =
       store.writers.contains { $0.plan.requirements.ordering?.value == .total }
       || items.contains { $0.invariants.contains(.sequentialID) && $0.value.key == nil }
@@ -47,12 +49,17 @@ struct Sharding {
           && $0.home?.allRegions.contains(where: workload.input.offline.contains) == true
       }
     }
-    guard
-      let usage = capacity.usagesOfShard(keyedBy: { [keys] in keys[$0.name] })
-        .first(where: { Self.measures.contains($0.measure) })
-    else { return nil }
-    count = min(max(2, whole(usage.factor * workload.growth)), StoreSizing.mostShards)
-    fullest = (usage.measure, usage.demand * workload.growth, usage.limit)
+    let loads = capacity.usagesOfShard(keyedBy: { [keys] in keys[$0.name] }).filter {
+      Self.measures.contains($0.measure)
+    }.map { usage in
+      let added = usage.measure == .size ? tables.reduce(0) { $0 + $1.bytes } : 0
+      return (
+        measure: usage.measure, load: (usage.demand + added) * workload.growth, each: usage.limit
+      )
+    }
+    guard let most = loads.max(by: { $0.load / $0.each < $1.load / $1.each }) else { return nil }
+    count = min(max(2, whole(most.load / most.each)), StoreSizing.mostShards)
+    fullest = most
   }
 
   /// An item has its stated key, or else the field by which it is listed, or else its own ID. A new row, or one part
@@ -61,10 +68,16 @@ struct Sharding {
     for item in items {
       let field =
         item.value.key == nil && item.invariants.isEmpty ? item.listingField(workload) : nil
+      let isSequenced =
+        item.value.key == nil && field == nil && item.isLog
+        && item.writers.allSatisfy { $0.writes.count == 1 }
+        && (item.readers + item.writers).contains { workload.needs(of: $0).ordering == "per-key" }
       if field != nil { listed.append(item) }
-      keys[item.name] = item.value.key?.value ?? field ?? "\(item.name)-id"
+      if isSequenced { sequenced.append(item) }
+      keys[item.name] =
+        item.value.key?.value ?? field ?? (isSequenced ? "entity-id" : "\(item.name)-id")
     }
-    let open = items.filter { $0.value.key == nil && !listed.contains(identical: $0) }
+    let open = items.filter { $0.value.key == nil && !(listed + sequenced).contains(identical: $0) }
     let movable = items.filter {
       split.contains($0.name)
         || open.contains(identical: $0) && $0.invariants.isEmpty && $0.onlyAccumulates
@@ -100,7 +113,7 @@ struct Sharding {
       ])
     }
     let unkeyed = items.filter {
-      $0.value.key == nil && !(companions + listed + joined).contains(identical: $0)
+      $0.value.key == nil && !(companions + listed + joined + sequenced).contains(identical: $0)
     }
     let keyed = items.filter { !companions.contains(identical: $0) }.groups { keys[$0.name] }
     let own: Figures = [
@@ -110,6 +123,11 @@ struct Sharding {
       "scattered": codes(unique(store.readers).filter(readsEveryShard).map(\.name)),
       "identified": codes(unkeyed.map(\.name)), "listed": codes(listed.map(\.name)),
       "joined": codes(joined.map(\.name)), "synced": codes(synced.map(\.name)),
+      "sequenced": codes(sequenced.map(\.name)),
+      "polling": codes(
+        unique(store.writers).filter {
+          $0.consumes.contains { $0.store === store } && $0.calls.isEmpty
+        }.map(\.name)),
       "unique": codes(items.filter { $0.invariants.contains(.unique) }.map(\.name)),
     ]
     return own.merging(Self.figures(count, fullest, of: store)) { $1 }

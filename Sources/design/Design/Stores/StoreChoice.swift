@@ -229,8 +229,11 @@ struct StoreChoice {
     let readsLocally =
       isRemote && group.users.contains { $0.plan.requirements.onPartition?.value == .continue }
     let spreading = group.users.filter { $0.plan.requirements.survive?.value == .region }
+    // A promotion that loses writes can also break an invariant, unless the spec accepts that loss.
     let commitsRemotely = spreading.contains {
       !$0.writes.isEmpty && workload.needs(of: $0).durability
+        || $0.writes.contains { !$0.invariants.isEmpty && group.items.contains(identical: $0) }
+          && $0.plan.requirements.dataLoss == nil
     }
     let best = placements.prefix { $0.variant == placements[0].variant }
     return best.first {
