@@ -319,3 +319,11 @@ stated retries do not repeat a payment:
       edit: {writes: [dues], publishes: [Edited]}
       send: {consumes: [Edited], reads: [dues], calls: [feed], retries: 5}
   uses: [at-most-once-send@send]
+
+objects that must outlast a region:
+  spec:
+    topology: {regions: {eu: {zones: [a, b, c], provider: "aws:eu-west-1"}, us: {zones: [a, b, c], provider: "aws:us-east-1"}}}
+    requirements: {data_loss: none, survive: region}
+    data: {files: {class: blob}}
+    operations: {put: {from: [eu], rate: 2/s, writes: {files: {update: insert}}}}
+  uses: [two-region-upload@put]

@@ -198,8 +198,133 @@ one writing region keeps a leader:
 a standby that may be skipped does not have every write:
   spec: |
     topology: {regions: {uk: {zones: [a, b]}}}
-    requirements: {survive: zone}
-    data: {plots: {class: other}}
+    requirements: {survive: zone, data_loss: 1m, recovery_time: 1h}
+    data: {plots: {class: other, invariants: [unique]}}
     operations: {assign: {rate: 1/s, writes: [plots]}}
   says: [continues alone]
   omits: [a standby has each of them]
+
+an invariant outlasts a regional failover:
+  spec: |
+    topology: {regions: {us: {zones: [a, b, c]}, eu: {zones: [a, b, c]}}, links: [{between: [us, eu], rtt: 85ms}]}
+    data: {codes: {class: other, invariants: [unique]}}
+    operations: {issue: {rate: 10/s, writes: {codes: {update: insert}}, requirements: {survive: region}}}
+  says: [for another region]
+  omits: [a promotion can break]
+
+the headline names the store that is synchronous:
+  spec: |
+    data: {notes: {class: other}}
+    operations: {put: {rate: 10/s, writes: [notes], requirements: {data_loss: none, survive: zone}}}
+  says: [commit each write to `db` on]
+
+an outbox row is in the shard of its sender:
+  spec: |
+    data: {games: {class: other}, ratings: {class: other}}
+    operations:
+      move: {rate: 12k/s, reads: [games], writes: [games]}
+      finish: {rate: 100/s, writes: [games], publishes: [Ended]}
+      rate: {consumes: [Ended], reads: [ratings], writes: [ratings], requirements: {exactly_once: true}}
+  says: [in the shard of that write]
+  omits: [a repeat cannot happen]
+
+few rows of unknown size are copied into each process:
+  spec: |
+    data: {endpoints: {class: other, items: 20k}}
+    operations:
+      register: {rate: 20/s, writes: [endpoints]}
+      resolve: {rate: 50k/s, reads: [endpoints], requirements: {staleness: 30s, latency: {p99: 5ms}}}
+  says: [in each process, at most 250 MB]
+  omits: [found no design]
+
+a collector spares new objects:
+  spec: |
+    data: {index: {class: other}, chunks: {class: blob}}
+    operations:
+      put: {rate: 10/s, writes: [chunks, index]}
+      collect: {every: 1d, reads: [index], writes: {chunks: {update: delete}}}
+  says: [Mark an unreferenced object first, doubles their cost]
+
+the shards hold the tables of the outlines too:
+  spec: |
+    data: {index: {class: other, size: 11TB, item_size: 1kB}, chunks: {class: blob}}
+    operations: {put: {rate: 8k/s, writes: [chunks, index]}}
+  says: [13 TB of data ÷]
+
+a large history that nothing reads is archived:
+  spec: |
+    data: {articles: {class: content, items: 60M, size: 600GB}, revisions: {class: content, type: log, size: 20TB}}
+    operations: {edit: {rate: 30/s, reads: [articles], writes: [articles, revisions]}}
+  says: [Cold tier]
+  omits: [shards]
+
+distant readers survive the loss of a zone:
+  spec: |
+    requirements: {survive: zone}
+    topology: {regions: {us: {zones: [a, b, c]}, eu: {zones: [a, b, c]}}, links: [{between: [us, eu], rtt: 90ms}]}
+    data: {places: {class: content, items: 200M, size: 400GB}}
+    operations:
+      put: {from: [us], rate: 15/s, writes: [places]}
+      get: {from: [us, eu], rate: 600/s, reads: [places], requirements: {staleness: 1h, latency: {p99: 80ms}}}
+  says: ["In `eu`, 2 replicas"]
+
+an ordered log keeps its key, and may need no database:
+  spec: |
+    data: {topic: {class: messages, type: log, size: 120TB}}
+    operations:
+      produce: {rate: 200k/s, writes: [topic], requirements: {ordering: per-key}}
+      fetch: {rate: 40k/s, reads: [topic], requirements: {ordering: per-key}}
+  says: [by the key whose order is required, the partitioned log itself is its store]
+  omits: [applies to none, "**Sequence numbers** for `fetch`"]
+
+the link to a device calls for no leaderless store:
+  spec: |
+    topology: {regions: {nz: {zones: [a, b, c]}, tablet: {kind: device}}}
+    data: {notes: {class: content, items: 3k, conflict: merge}}
+    operations: {edit: {from: [tablet, nz], rate: 1/s, reads: [notes], writes: [notes], requirements: {on_partition: continue}}}
+  omits: [leaderless]
+
+a repeated call can arrive out of order:
+  spec: |
+    services: {labels: {external: true, idempotency_keys: false}}
+    data: {prices: {class: content}}
+    operations:
+      set: {rate: 10/s, writes: [prices], publishes: [Changed]}
+      push: {consumes: [Changed], calls: [labels], idempotent: true, requirements: {ordering: per-key}}
+      confirm: {called_by: [labels], rate: 10/s, writes: [prices]}
+  says: [rejects an older version]
+  omits: [fetch the current state]
+
+content of unknown value size is asked about:
+  spec: |
+    data: {pdfs: {class: content, size: 400GB}}
+    operations: {submit: {rate: 30/s, writes: [pdfs]}}
+  says: [How large is one value of `pdfs`]
+
+a saga reserves only its own data, and repeats calls to its own services:
+  spec: |
+    services: {sales: {}, network: {}, seller: {external: true, idempotency_keys: true}}
+    data: {orders: {class: order, owner: sales}, ports: {class: inventory, owner: network, invariants: [non-negative]}}
+    operations: {order: {service: sales, rate: 1/s, writes: [orders, ports], calls: [seller]}}
+  omits: ["In that transaction, reserve", until a lookup or a person]
+
+a projection follows its source, and a busy row gets its sum:
+  spec: |
+    services: {cards: {external: true, idempotency_keys: true}}
+    data:
+      fund: {class: money, items: 1, invariants: [non-negative]}
+      gifts: {class: order}
+      total: {class: content, derived_from: gifts, items: 1}
+    operations:
+      give: {rate: 250/s, reads: [fund], calls: [cards], writes: [fund, gifts]}
+      show: {rate: 10/s, reads: [total], requirements: {staleness: 15s}}
+  says: [gifts-changed, One row of `fund` gets 250/s]
+
+minutes of loss and hours of recovery need one node:
+  spec: |
+    topology: {regions: {eu: {zones: [a]}}}
+    requirements: {availability: 99.5%, data_loss: 15m, recovery_time: 8h}
+    data: {reports: {class: other}}
+    operations: {report: {rate: 0.05/s, writes: [reports]}}
+  says: [one node]
+  omits: [standbys in]

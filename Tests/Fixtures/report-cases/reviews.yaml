@@ -2,18 +2,21 @@
 
 no timeout shortens a manual failover:
   spec: |
-    requirements: {recovery_time: 5m}
+    requirements: {recovery_time: 20m}
     stores: {db: {product: mysql, replicas: [eu/a, eu/b], failover: {mode: manual, timeout: 30m}}}
     data: {permits: {store: db}}
     operations: {issue: {writes: [permits]}}
-  omits: [Shorten the timeout, "timeout: 2.5min"]
+  says: [No setting shortens]
+  omits: [Shorten the timeout]
 
 a lock in the protected store issues its own token:
   spec: |
-    stores: {db: {product: "mongodb:7", replicas: [eu/a, eu/b, eu/c]}, locks: {product: redis, replicas: [eu/a]}}
+    stores: {db: {product: "mongodb:7", replicas: [eu/a, eu/b, eu/c], settings: {w: majority}}, locks: {product: redis, replicas: [eu/a]}}
     data: {claims: {store: db, class: money}}
     coordination: {run: {purpose: mutual-exclusion, store: locks, lease: 60s, fencing: none, protects: [db]}}
-    operations: {pay: {every: 1h, holds: run, duration: 15m, reads: [claims], writes: [claims], guard: none}}
+    services: {app: {instances: 3}, bank: {external: true, idempotency_keys: false}}
+    operations:
+      pay: {service: app, every: 1h, holds: run, duration: 15m, guard: none, steps: [{do: pick, reads: [claims]}, {do: send, calls: bank}, {do: mark, writes: [claims]}]}
   omits: [does not issue one, patch builds on]
 
 a zone holds the only replica of some partitions:
@@ -64,3 +67,68 @@ an open claim blocks later runs:
         steps: [{do: find, reads: [balances]}, {do: charge, calls: cards}, {do: credit, writes: {balances: {update: increment}}}]
         requirements: {exactly_once: true}
   says: [let no later run act on that row]
+
+a job's key names the record:
+  spec: |
+    stores: {db: {product: postgresql}}
+    data: {savings: {store: db, class: money}}
+    operations: {accrue: {every: 1d, retries: 1, idempotent: false, reads: [savings], writes: [savings], guard: row-lock}}
+  says: [":record_and_period"]
+
+a consumer misses no availability that it does not inherit:
+  spec: |
+    requirements: {availability: 99.9%, survive: zone}
+    services: {web: {instances: 4, runs_in: [eu/a, eu/b]}, worker: {instances: 1, runs_in: [eu/a]}, printer: {external: true}}
+    stores: {db: {product: dynamodb, replicas: [eu]}, jobs: {product: sqs, replicas: [eu]}}
+    data: {books: {store: db}}
+    operations:
+      approve: {service: web, rate: 2/s, publishes: {Approved: jobs}}
+      print: {service: worker, consumes: {Approved: jobs}, calls: [printer], writes: [books]}
+  omits: [estimate-below-the-target, Availability SLO at risk]
+
+a conflict over regions gives its layout:
+  spec: |
+    requirements: {survive: region}
+    topology: {regions: {east: {zones: [a, b, c]}, west: {zones: [a, b, c]}}, links: [{between: [east, west], rtt: 65ms}]}
+    stores: {ring: {product: cassandra, replicas: [east/a, east/b, east/c, west/a, west/b, west/c], settings: {write_consistency: LOCAL_QUORUM, read_consistency: ONE}}}
+    data: {numbers: {store: ring, class: identity, invariants: [unique]}}
+    operations:
+      assign: {from: [east, west], reads: [numbers], writes: [numbers], guard: none, requirements: {on_partition: continue, data_loss: none}}
+  says: ["**For the first option.** Run `ring`", cannot reach the leader or a majority]
+
+a freed value can be taken again:
+  spec: |
+    stores: {db: {product: postgresql}}
+    data: {holds: {store: db, class: booking, invariants: [unique]}}
+    operations:
+      start: {idempotency_key: request-id, writes: [holds], guard: unique-index}
+      end: {writes: {holds: {update: delete}}}
+  omits: [can recreate a row]
+
+an operator cannot wait for a lost zone:
+  spec: |
+    requirements: {survive: zone}
+    topology: {regions: {campus: {zones: [north, south]}}}
+    stores: {db: {product: postgresql, replicas: [campus/north, campus/south], failover: {mode: manual}}}
+    data: {units: {store: db, class: inventory, invariants: [unique]}}
+    operations: {allocate: {writes: {units: {update: insert}}, guard: unique-index}}
+  omits: [only once it has every acknowledged write]
+
+a lost region cannot be powered off, and keeps its events:
+  spec: |
+    requirements: {survive: region}
+    topology: {regions: {dub: {zones: [a, b, c]}, fra: {zones: [a, b, c]}}, links: [{between: [dub, fra], rtt: 25ms}]}
+    stores:
+      db: {product: postgresql, replicas: [dub/a, dub/b, fra/a], failover: {mode: automatic, fencing: none}}
+      bus: {product: kafka, replicas: [dub/a, dub/b, dub/c], settings: {acks: all, min.insync.replicas: 2, replication.factor: 3}}
+    data: {bets: {store: db}}
+    operations: {place: {writes: [bets], publishes: {Placed: {to: bus, via: outbox}}}, settle: {consumes: {Placed: bus}, idempotent: true}}
+  says: [publish it again]
+  omits: [power it off once]
+
+a cache without a stated invalidation is not said to have none:
+  spec: |
+    stores: {db: {product: postgresql}, memo: {product: redis, role: cache, cache: {ttl: 30s}}}
+    data: {odds: {stores: [db, memo]}}
+    operations: {set: {writes: [odds]}, get: {reads: [odds], requirements: {staleness: 1s}}}
+  omits: [declares no invalidation]

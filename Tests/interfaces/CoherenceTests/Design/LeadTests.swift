@@ -27,7 +27,7 @@ struct LeadTests {
       "keep an asynchronous copy of `db` in `us`", "a single region"
     ),
     (
-      "survive: zone, data_loss: none", "commit each write on a synchronous standby",
+      "survive: zone, data_loss: none", "commit each write to `db` on a synchronous standby",
       "asynchronous replication"
     ),
     ("survive: zone, recovery_time: 10s", "replicate `db` by consensus", "a primary with standbys"),

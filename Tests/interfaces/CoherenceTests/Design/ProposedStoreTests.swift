@@ -50,7 +50,7 @@ struct ProposedStoreTests {
 
   @Test func `a primary is proposed if its failover is fast enough`() throws {
     let report = try proposal(on: spec("survive: zone, data_loss: none, recovery_time: 50s"))
-    #expect(report.contains("commit each write on a synchronous standby"))
+    #expect(report.contains("commit each write to `db` on a synchronous standby"))
     #expect(report.contains("promote the one that is ahead"))
     #expect(!examples(in: report).isEmpty && !examples(in: report).contains("DynamoDB"))
   }
