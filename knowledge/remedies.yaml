@@ -311,7 +311,7 @@ causes:
       - if: size(keyless) > 0
         do: >-
           Have {operation.name} retry only the step that failed, or record it for a job that completes it. Do not just fail
-          the run, because its retry could call {names(keyless)} again.
+          the run, because its retry could repeat or skip the call to {names(keyless)}.
         decision: whether the failed step is retried at once or left to a job
         record: .steps
         pattern: work-queue

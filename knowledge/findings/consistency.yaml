@@ -65,6 +65,13 @@
       say: Read and write {names(operation.stores)} at quorums that overlap, such as a majority of the replicas for both.
       decision: how many replicas each read and write waits for
       record: stores.{operation.stores}.settings
+    - if: operation.read_stores.exists(s, s.is_leaderless)
+      say: >-
+        A read of {names(operation.read_stores.filter(s, s.is_leaderless))} can miss an acknowledged write. Have each read and
+        each write wait for a majority of all replicas, in all regions together, and order conflicting writes by consensus.
+        Requests then fail on a side of a partition that has no majority.
+      decision: how many replicas each read and write waits for
+      record: stores.{operation.read_stores}.settings
     - say: >-
         Change the isolation level, quorum sizes or read routing of {names(operation.stores)} to provide
         {names([required])}, or use a product that provides it.

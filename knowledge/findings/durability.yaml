@@ -603,12 +603,12 @@
         Require a majority of replicas ({store.data_copies / 2 + 1} of {store.data_copies}) to acknowledge each write,
         so that writes survive the loss of a node.
   edit:
+    - if: known(store.guarantees.quorum.write)
+      say: ".guarantees.quorum.write: {store.data_copies / 2 + 1}"
     - if: "'write_consistency' in store.settings && store.region_count > 1"
       say: ".settings.write_consistency: LOCAL_QUORUM"
     - if: "'write_consistency' in store.settings"
       say: ".settings.write_consistency: QUORUM"
-    - if: known(store.guarantees.quorum.write)
-      say: ".guarantees.quorum.write: {store.data_copies / 2 + 1}"
   fact: which setting controls the write quorum of {store.name}
   record: .settings
   points: [store.settings, store.guarantees.quorum]
@@ -993,7 +993,7 @@
     - store.loses_acknowledged != 'process-crash'
     - store.must_keep_writes
   message: >-
-    {store.name} keeps a single copy and acknowledges writes before flushing them to disk, so a power failure or
+    {store.name} keeps a single copy and does not flush each write to disk immediately, so a power failure or
     operating system crash can lose writes from {names(store.durable_writers)}.
   why:
     - say: With a single copy, only data on disk survives a crash, and the acknowledgment does not wait for the disk.

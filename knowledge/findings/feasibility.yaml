@@ -1256,7 +1256,7 @@
   for: operation
   let:
     missing_data: operation.data_without_copy
-    far_stores: distinct(missing_data.map(d, d.store))
+    far_stores: distinct(missing_data.map(d, d.stores[0].name))
     cut_regions: operation.regions_without_copy
   when:
     - operation.must_go_on
@@ -1284,6 +1284,10 @@
     - say: >-
         Add a replica of {names(missing_data)} in {names(cut_regions)}, fed by its change stream, and serve local reads
         from it.
+    - if: known(operation.requirements.staleness)
+      also: >-
+        No replica can meet `staleness` in a longer partition, so decide whether it then rejects reads or marks them as
+        outdated.
     - also: >-
         Alternatively, declare a `fallback` that responds without this data, or state in the spec that requests from
         those clients are rejected.
@@ -1340,7 +1344,7 @@
   for: operation
   let:
     missing_data: operation.data_without_copy
-    far_stores: distinct(missing_data.map(d, d.store))
+    far_stores: distinct(missing_data.map(d, d.stores[0].name))
     cut_regions: operation.regions_without_copy
   when:
     - operation.must_go_on

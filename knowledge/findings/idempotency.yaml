@@ -594,6 +594,8 @@
   when:
     - size(files) > 0 && operation.writes.exists(d, d.class in ['money', 'order', 'inventory', 'booking'])
     - size(operation.consumes) == 0 && size(operation.called_by) == 0
+    # A request that only counts its reads of a file imports nothing.
+    - none: operation.can_be_called && operation.writes.all(d, known(d.type) && d.type == 'counter')
     - none: known(operation.retries.attempts) && operation.retries.attempts > 1
   unless:
     - operation.safe_to_repeat

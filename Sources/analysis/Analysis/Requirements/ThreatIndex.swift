@@ -80,9 +80,14 @@ struct ThreatIndex: Sendable {
   }
 
   /// Whether a finding is relevant to a result. Stale reads and lost updates do not violate
-  /// eventual consistency; only unresolved conflicts do.
+  /// eventual consistency; only unresolved conflicts do. A failed call that is ignored loses no stored data.
   private func isRelevant(_ finding: Finding, to result: RequirementResult) -> Bool {
-    result.kind != .consistency || !result.isStated
+    if result.kind == .dataLoss, finding.rule.id == "error-swallowed",
+      graph.operation(finding.subject.name)?.ignoresOnlyCalls == true
+    {
+      return false
+    }
+    return result.kind != .consistency || !result.isStated
       || finding.rule.category == "conflict-unresolved"
       || graph.operation(result.subject.name)?.plan.requirements.consistency?.value != .eventual
   }
@@ -151,5 +156,15 @@ extension OperationNode {
     return [.survive, .recoveryTime, .availability, .tolerateFaults].contains(kind)
       && !dispensableComponents.contains(identical: component)
       && !(reads + writes).contains { $0.stores.contains { $0 === part } }
+  }
+}
+
+extension OperationNode {
+  /// Whether the steps whose errors it ignores store and publish nothing.
+  fileprivate var ignoresOnlyCalls: Bool {
+    value.onError?.value != .ignore
+      && plan.steps.allSatisfy {
+        $0.listed?.onError?.value != .ignore || $0.writes.isEmpty && $0.publishes.isEmpty
+      }
   }
 }

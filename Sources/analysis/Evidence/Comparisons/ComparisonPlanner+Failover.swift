@@ -76,7 +76,7 @@ extension ComparisonPlanner {
       if lost[0].value.isFinite, lost[0].value > 0 {
         let more = Comparison.MeasuredValue.rounded(10 * lost[0].value)
         remarks =
-          " With a lag of \(BuiltRun.text(10 * lag.milliseconds)), about \(more) writes would be lost."
+          " With a lag of \(BuiltRun.text(10 * lag.milliseconds)), \(more.hasPrefix("under") ? "" : "about ")\(more) writes would be lost."
       }
       if domain.isRegion, gaps[0].value.isFinite != gaps[1].value.isFinite {
         remarks += " The outage excludes the time to reroute the lost region's clients."

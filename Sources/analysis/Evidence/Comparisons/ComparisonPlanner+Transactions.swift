@@ -153,6 +153,12 @@ extension ComparisonPlanner {
       guard isOutlined else { return keptTransaction(operation) }
       let titles =
         option == "saga-orchestration" ? nil : ["A call without a record", "A recorded intent"]
+      // The simulation commits each record locally, so it would understate a commit across regions.
+      guard
+        titles == nil
+          || analysis.facts.graph.operation(name)?.writtenStores.contains(
+            where: \.waitsForAnotherRegion) != true
+      else { return nil }
       let options = [ProtocolKind.stepAfterStep, .saga].enumerated().map { index, kind in
         steps(builder, name, kind).map { $0.titled(titles?[index] ?? $0.title) }
       }

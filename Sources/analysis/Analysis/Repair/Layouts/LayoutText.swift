@@ -79,7 +79,7 @@ extension LayoutSearch {
           ? nil
           : layout.keys["failover", "fencing"] == nil
             ? "enable automatic failover"
-            : "have \(tool) fence a failed primary and promote a standby"
+            : "have \(tool) fence a failed primary and promote the standby that is ahead"
       ]
     let actions = steps.compactMap(\.self)
     let effect = level.map { level in

@@ -149,7 +149,7 @@ extension RequirementCheck {
     let edges = before.edges + (after?.edges ?? flow.edges(outOf: .operation(node)))
     let checked = worst(
       actors.map(deduplication), actors.map(unknownOutcome), actors.map(secondWriter),
-      actors.map(keyLifetime), edges.map(loss),
+      actors.map(keyLifetime), actors.map(lostDrain), edges.map(loss),
       (actors + before.operations).map(\.abandonment),
       actors.map { checks.negativeConclusion(for: .noLostMessage, of: $0) },
       // An effect that is permanently lost in a crash also violates exactly-once.
@@ -158,6 +158,28 @@ extension RequirementCheck {
       },
       [before.truncation, after?.truncation])
     return conditioning(checked, on: histories(of: actors.flatMap(\.writes)))
+  }
+
+  /// Checks for a job that deletes what it has read in one commit, and applies it in a later one.
+  private func lostDrain(by node: OperationNode) -> Conclusion {
+    let steps = node.plan.steps
+    guard node.value.every != nil, !node.isResumed,
+      Commits(of: node, practices: practices).parts.count > 1,
+      let index = steps.firstIndex(where: { step in
+        step.writes.contains {
+          $0.update.value == .delete && node.reads.contains(identical: $0.item)
+        }
+      }),
+      case let later = steps[(index + 1)...].flatMap(\.writes).filter({ $0.update.value != .delete }
+      ), !later.isEmpty
+    else { return .satisfied }
+    guard node.value.progress != nil else { return .omitted("progress", of: node) }
+    return .notMet(
+      "a crash after \(node.label) has deleted from \(steps[index].writes.map(\.item).labels) loses what it has not yet written to \(later.map(\.item).labels)",
+      at: node,
+      fix:
+        "Move the rows into a named batch, apply the batch with its name as the idempotency key, and delete it last."
+    )
   }
 
   /// Checks that a call or message cannot be lost on this edge, including inside its broker.
