@@ -622,7 +622,8 @@ data:
       - "!(known(data.class) && data.class in ['money', 'inventory', 'order', 'booking', 'audit-log', 'identity'])"
       - >-
         known(data.data_loss) ? data.data_loss > duration('0s') :
-        data.writers.all(o, known(o.requirements.data_loss) && o.requirements.data_loss > duration('0s'))
+        data.writers.all(o, known(o.requirements.data_loss) ? o.requirements.data_loss > duration('0s') :
+        known(o.every) && known(o.update) && o.update == 'delete')
       - >-
         !(data.readers + data.writers).exists(o, known(o.requirements.consistency) &&
         implies(o.requirements.consistency, 'regular'))

@@ -107,7 +107,11 @@
       summary: Each run's effects are keyed by its period.
       supported: [{if: known(operation.every) && !operation.is_large_batch, strength: strong, why: A scheduler can start a run twice.}]
       edits: {idempotency_key: period}
-      build: [{checklist: message-duplicated, say: "Store the scheduled time of the run with its writes, under a unique key, so that a second run changes nothing."}]
+      build:
+        - checklist: message-duplicated
+          say: >-
+            Store the scheduled time of the run with each row that it changes, in that row's transaction, and skip a row that
+            already has it. A second run then only finishes the first.
     chunk-key:
       title: Idempotent chunks
       summary: Each chunk's effects are keyed by its run and its position.

@@ -180,10 +180,10 @@
             Save the number of the last change (the cursor) in the transaction that merges each batch. A push message is
             only a hint to download.
         - if: pulls
-          say: Record each delete as a tombstone, and keep those and the log for $tombstones.
-          detail: >-
-            That outlasts the longest outage. A device or site that has been away for longer must download everything
-            again before it uploads.
+          say: >-
+            Record each delete as a tombstone, and keep those and the log for $tombstones. After a longer absence, download
+            everything again before an upload.
+          detail: That period outlasts the longest outage.
         - checklist: network-splits
           if: shares
           say: Give each location a share of $shares, and refill it while the location is connected. A location rejects requests when its share runs out.

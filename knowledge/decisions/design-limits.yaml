@@ -89,6 +89,21 @@
         - >-
           An object exists before the row that refers to it. Mark an unreferenced object first, and delete it only if it is
           still unreferenced after the longest upload, such as a week later. Let no new row refer to a marked object.
+- topic: busy-state-on-disk
+  for: data
+  stage: safeguards
+  when:
+    - data.is_busy_state && data.stores.all(s, s.region_count > 1 && !known(s.per))
+    - data.total_size <= 500000000000.0 && known(data.items) && data.items <= 100000000
+  asks: Could {data.name} live in memory?
+  options:
+    replicated-memory:
+      title: Memory in each region
+      summary: Busy data that may lose recent writes costs far less in memory.
+      confirm:
+        - >-
+          Must $subject be on disk? It may lose recent writes and fits in memory, so a few in-memory nodes in each region that
+          exchange their updates would cost far less than this design. dsdesign does not design that exchange.
 - topic: counted-downloads
   for: operation
   stage: safeguards

@@ -166,7 +166,14 @@
         - >-
           Every $interval, a job repeats each logged decision until all have acknowledged it. It aborts a transaction that
           has been prepared for $age without a decision, by logging the abort first.
-      rules: [A prepared participant never decides by itself., *events]
+      rules:
+        - A prepared participant never decides by itself.
+        - &decided-once
+          checklist: message-duplicated
+          say: >-
+            A repeated request first looks up its ID in $table, and returns the recorded outcome. Each participant also stores
+            that ID with its change, under a unique key.
+        - *events
       decide: ["Whether $callee could share one database. A local transaction then replaces all of this."]
     saga:
       title: Saga
@@ -430,6 +437,10 @@
       premise:
         - detail: The spec gives $callee no `idempotency_keys`, so a call is never repeated blindly.
         - *if-it-changes
+        - if: [rows, background]
+          say: >-
+            It also assumes that the writes depend on the call. If the call only informs someone, list $callee under `optional`,
+            and the writes commit first.
       build:
         - *record-intent
         - *reserve
@@ -454,6 +465,7 @@
             A timeout is not a rejection. Every $interval, a job marks the attempts that have been open for $age as
             unknown, and alerts.
       rules:
+        - {if: deadline, say: "An attempt with an unknown outcome misses the deadline of $deadline."}
         - {if: background, say: "Pause $subject while $callee is down, or each attempt ends with an unknown outcome."}
         - *webhooks
         - *too-slow
@@ -523,7 +535,7 @@
       parameters: *in-doubt
       premise: [*held-locks]
       build: *two-phases
-      rules: [A prepared participant never decides by itself.]
+      rules: [A prepared participant never decides by itself., *decided-once]
     recorded-steps:
       title: Recorded steps
       decisive:
@@ -590,7 +602,7 @@
             Store the object. If a client supplies the bytes, let it upload them with a signed URL that is valid for
             $signed, and then check their size and checksum.
         - if: adds
-          say: In one transaction, mark the row complete if it is still open. Only from then on may other rows refer to the object.
+          say: In one transaction, mark the row complete if it is still open, and write $rows. Only from then on may other rows refer to the object.
         - if: adds
           say: >-
             A job takes the rows that have been open for $abandoned, long after any upload has ended. It marks each as
@@ -601,9 +613,14 @@
           say: >-
             A job deletes the object, and then closes the row. It waits until no signed URL could store the object again,
             and repeats a failed delete.
-      rules: [*events]
+      rules:
+        - if: [adds, copied]
+          say: >-
+            A row can reach another region before its object does, and outlast it if the first region is lost. Read a missing
+            object from the region that stored it, or store it in both before you complete the row.
+        - *events
       decide:
-        - {if: adds, say: "Whether to write $rows before the object is uploaded, and whether to delete an object that is replaced."}
+        - {if: adds, say: "Whether to delete an object that is replaced."}
         - {if: deletes, say: "Whether anything else can still refer to the object, and how soon it must be gone."}
 
 - topic: objects-in-two-regions

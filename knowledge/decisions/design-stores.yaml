@@ -323,7 +323,10 @@
       known(operation.requirements.consistency) && operation.requirements.consistency == 'eventual')
     could_lag: "!operation.needs_latest && !known(operation.requirements.staleness) && !may_lag"
     may_be_cached: >-
-      may_lag && !has_session && known(operation.requirements.staleness) && operation.requirements.staleness >= duration('2s')
+      may_lag && !has_session && (known(operation.requirements.staleness) ? operation.requirements.staleness >= duration('2s') :
+      known(operation.requirements.consistency) && operation.requirements.consistency == 'eventual')
+    # More reads than this would need dozens of replicas.
+    outgrows_replicas: may_be_cached && operation.peak_rate > 200000.0
     is_far: size(operation.client_regions) > 1 || size(operation.far_from_leader) > 0
     is_remote: is_far && operation.read_stores.exists(s, s.region_count > 1)
     is_long_query: >-
@@ -392,8 +395,10 @@
       summary: The operation reads from a replica, which can lag.
       excluded: [{if: "!may_read_locally || !may_lag || !operation.can_be_called && !known(operation.every)", why: The operation needs current data.}]
       supported:
-        - {if: is_remote && !fits_each_process, strength: strong, why: The primary is far from some clients.}
-        - {if: operation.peak_rate > 20000.0 && !fits_each_process || is_long_query, strength: strong, why: The reads would slow the primary.}
+        - {if: is_remote && !fits_each_process && !outgrows_replicas, strength: strong, why: The primary is far from some clients.}
+        - if: operation.peak_rate > 20000.0 && !fits_each_process && !outgrows_replicas || is_long_query
+          strength: strong
+          why: The reads would slow the primary.
         - {if: operation.peak_rate > 5000.0, strength: weak, why: Replicas share the reads.}
       rewrite: replica-read
       page: regional-reads
@@ -524,6 +529,8 @@
         - if: operation.peak_rate >= 50.0 || sources.exists(d, d.value_size * operation.peak_rate >= 100000000.0)
           strength: strong
           why: Objects are served near the clients.
+        - {if: "operation.peak_rate >= 1000.0 && sources.exists(d, d.is_blob)", strength: strong, why: The object store charges for each request.}
+        - {if: "may_be_cached && is_remote && sources.exists(d, d.is_blob)", strength: strong, why: A replica would serve only the rows.}
       rewrite: cdn
       page: cdn
       problem:
@@ -533,11 +540,12 @@
         - {if: objects, say: "Serve $items from the CDN, with the bucket as a private origin. No byte passes through the application."}
         - if: responses
           say: Cache the responses of $subject in the CDN for $ttl. The application is their origin, and the price omits its work for the misses.
+        - {if: rows, say: "Read $rows through a cache in each region, with a TTL of $expiry, so that only its misses reach the database."}
         - if: pushed
           say: Load each object into the edges when it is published, because a miss would exceed the latency target.
         - {if: objects, say: "Put a version into each key, so that an object never changes. Sign the URLs of private objects."}
         - if: deleted
-          say: Purge an object from the CDN when you delete it, or it stays readable until its TTL of up to a day ends.
+          say: Purge an object from the CDN when you delete it, or it stays readable until its TTL of $ttl ends.
         - if: bandwidth
           say: The peak is $bandwidth. At a hit ratio of $ratio, $misses reach the origin.
       confirm:

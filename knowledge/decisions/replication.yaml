@@ -560,7 +560,7 @@ options:
             store.replication == 'sync' || store.replication == 'semi-sync' && store.minority_writes
             == 'block'
         strength: moderate
-        why: One primary orders the writes, and a failover promotes only a standby that has all of them.
+        why: One primary orders the writes, and a failover loses none if it promotes the standby that is ahead.
       - if:
           - >-
             store.waits_for in ['standby', 'only-standby'] && store.replication in ['none', 'async',

@@ -198,9 +198,9 @@ one writing region keeps a leader:
 a standby that may be skipped does not have every write:
   spec: |
     topology: {regions: {uk: {zones: [a, b]}}}
-    requirements: {survive: zone, data_loss: 1m, recovery_time: 1h}
-    data: {plots: {class: other, invariants: [unique]}}
-    operations: {assign: {rate: 1/s, writes: [plots]}}
+    requirements: {availability: 99.5%, data_loss: 5m, recovery_time: 2h}
+    data: {plots: {class: other}}
+    operations: {assign: {rate: 1/s, writes: [plots], publishes: [Assigned]}, tell: {consumes: [Assigned]}}
   says: [continues alone]
   omits: [a standby has each of them]
 
@@ -282,7 +282,7 @@ the link to a device calls for no leaderless store:
     topology: {regions: {nz: {zones: [a, b, c]}, tablet: {kind: device}}}
     data: {notes: {class: content, items: 3k, conflict: merge}}
     operations: {edit: {from: [tablet, nz], rate: 1/s, reads: [notes], writes: [notes], requirements: {on_partition: continue}}}
-  omits: [leaderless]
+  omits: [Leaderless replication]
 
 a repeated call can arrive out of order:
   spec: |
@@ -328,3 +328,70 @@ minutes of loss and hours of recovery need one node:
     operations: {report: {rate: 0.05/s, writes: [reports]}}
   says: [one node]
   omits: [standbys in]
+
+an expired row can be written again:
+  spec: |
+    topology: {regions: {us: {zones: [a, b, c]}, asia: {zones: [a, b, c]}}, links: [{between: [us, asia], rtt: 160ms}]}
+    requirements: {on_partition: continue}
+    data: {presence: {class: session, items: 6M, conflict: last-writer-wins}}
+    operations:
+      beat: {from: [us, asia], rate: 200k/s, writes: [presence], requirements: {data_loss: 1m}}
+      expire: {every: 30s, writes: {presence: {update: delete}}}
+  says: [Must `presence` be on disk]
+  omits: [remove wins]
+
+eventual reads beyond any replicas are cached:
+  spec: |
+    topology: {regions: {us: {zones: [a, b, c]}, eu: {zones: [a, b]}}, links: [{between: [us, eu], rtt: 80ms}]}
+    data: {records: {class: other, items: 40M, size: 15GB}}
+    operations:
+      resolve: {from: [us, eu], rate: 600k/s, reads: [records], requirements: {consistency: eventual, latency: {p99: 10ms}}}
+      change: {from: [us], rate: 40/s, writes: [records]}
+  says: [Cache for `resolve`]
+
+objects get a CDN, and their rows a cache:
+  spec: |
+    topology: {regions: {us: {zones: [a, b, c]}, eu: {zones: [a, b, c]}}, links: [{between: [us, eu], rtt: 80ms}]}
+    data: {versions: {class: other, items: 30M}, archives: {class: blob, size: 60TB}}
+    operations:
+      publish: {from: [us], rate: 5/s, writes: [archives, versions]}
+      install: {from: [us, eu], rate: 50k/s, reads: [versions, archives], requirements: {staleness: 30s, survive: region}}
+      expire: {every: 1h, writes: {archives: {update: delete}}}
+  says: [Serve `archives` from the CDN, Read `versions` through a cache, before its object does]
+  omits: [up to a day]
+
+two-phase commit detects a repeat, and recovers in time:
+  spec: |
+    services: {checking: {}, savings: {}}
+    data: {here: {class: money, owner: checking}, there: {class: money, owner: savings}}
+    operations:
+      transfer: {service: checking, rate: 70/s, writes: [here, there], requirements: {atomicity: all-or-nothing, recovery_time: 30s}}
+  says: [first looks up its ID, prepared for 15 s]
+
+the recent rows of an archive follow from the inserts:
+  spec: |
+    data: {plays: {class: other, type: log, size: 30TB}}
+    operations: {play: {rate: 20k/s, writes: [plays]}}
+  omits: [is 120 GB]
+
+a call that is not repeated can miss its deadline:
+  spec: |
+    services: {push: {external: true}}
+    data: {entries: {class: booking}}
+    operations:
+      cancel: {rate: 5/s, writes: [entries], publishes: [Freed]}
+      promote: {consumes: [Freed], writes: [entries], calls: [push], requirements: {deadline: 1m}}
+  says: [misses the deadline of 1 min, under `optional`]
+
+a job's key is stored with each row:
+  spec: |
+    data: {vested: {class: money, items: 300k}}
+    operations: {vest: {every: 1d, duration: 20m, reads: [vested], writes: [vested], requirements: {exactly_once: true}}}
+  says: [with each row that it changes]
+
+a webhook that takes from an amount has no version:
+  spec: |
+    services: {grid: {external: true}}
+    data: {capacity: {class: inventory, invariants: [non-negative]}}
+    operations: {activate: {called_by: [grid], rate: 2/s, reads: [capacity], writes: [capacity]}}
+  omits: [apply only a higher one]

@@ -132,3 +132,51 @@ a cache without a stated invalidation is not said to have none:
     data: {odds: {stores: [db, memo]}}
     operations: {set: {writes: [odds]}, get: {reads: [odds], requirements: {staleness: 1s}}}
   omits: [declares no invalidation]
+
+a local replica cannot bound its staleness in a partition:
+  spec: |
+    topology: {regions: {us: {zones: [a, b, c]}, au: {zones: [a]}}, links: [{between: [us, au], rtt: 190ms}]}
+    services: {api: {instances: 4, runs_in: [us/a, us/b, au/a]}}
+    stores: {db: {product: mysql, replicas: [us/a, us/b]}, memo: {product: redis, role: cache, replicas: [us/a], cache: {ttl: 30s}}}
+    data: {papers: {stores: [db, memo]}}
+    operations: {verify: {service: api, from: [us, au], reads: [papers], requirements: {staleness: 1m, on_partition: continue}}}
+  says: [No replica can meet `staleness`]
+  omits: [not stated]
+
+an ignored call loses no data:
+  spec: |
+    requirements: {data_loss: none}
+    services: {mail: {external: true}}
+    stores: {db: {product: dynamodb, replicas: [eu]}, jobs: {product: sqs, replicas: [eu]}}
+    data: {deposits: {store: db, class: money}}
+    operations:
+      file: {publishes: {Filed: jobs}}
+      charge:
+        consumes: {Filed: {from: jobs, ack: after-processing}}
+        requirements: {exactly_once: true}
+        steps: [{do: record, writes: [deposits]}, {do: notify, calls: mail, on_error: ignore}]
+  omits: ["`data_loss: none` | **not met**"]
+
+stated quorums are raised:
+  spec: |
+    topology: {regions: {a: {zones: [a, b, c]}, b: {zones: [a, b, c]}}, links: [{between: [a, b], rtt: 8ms}]}
+    stores: {yard: {product: cassandra, replicas: [a/a, a/b, a/c, b/a, b/b, b/c], guarantees: {quorum: {read: 1, write: 1}}}}
+    data: {holds: {store: yard}}
+    operations:
+      hold: {from: [a, b], writes: [holds], requirements: {data_loss: none}}
+      gate: {from: [a], reads: [holds], requirements: {consistency: linearizable}}
+  omits: [could not verify any of the fixes, Change the isolation level]
+
+a job that deletes before it credits loses amounts:
+  spec: |
+    stores: {db: {product: postgresql}, buffer: {product: dynamodb}, bucket: {product: s3}}
+    data: {pending: {store: buffer, class: money, type: counter}, earned: {store: db, class: money}, audio: {store: bucket}}
+    operations:
+      download: {reads: [audio], writes: {pending: {update: increment}}}
+      credit:
+        every: 1m
+        progress: none
+        requirements: {exactly_once: true}
+        steps: [{do: drain, reads: [pending], writes: {pending: {update: delete}}}, {do: add, writes: {earned: {update: increment}}}]
+  says: [into a named batch]
+  omits: [Duplicate import]

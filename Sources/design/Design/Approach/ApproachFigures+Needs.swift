@@ -77,10 +77,12 @@ extension ApproachFigures {
   /// The operations that revoke a session or an identity, and those whose writes could restore it.
   func revocation(of item: DataNode) -> Figures {
     let writers = unique(item.writers)
-    let deleters = writers.filter {
+    let removers = writers.filter {
       $0.plan.writes.contains { $0.item === item && $0.update.value == .delete }
     }
-    let others = writers.filter { !deleters.contains(identical: $0) && !$0.appends(to: item) }
+    // A scheduled job only expires rows, which a later write must be able to restore.
+    let deleters = removers.filter { $0.value.every == nil }
+    let others = writers.filter { !removers.contains(identical: $0) && !$0.appends(to: item) }
     guard proposal != nil, item.isOf(.session, .identity), !deleters.isEmpty, !others.isEmpty else {
       return [:]
     }

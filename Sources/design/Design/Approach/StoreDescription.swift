@@ -275,7 +275,7 @@ struct StoreDescription {
     return [
       isSplit ? "Neither region has a majority, so the loss of either one stops the writes." : nil,
       codes(remote).map {
-        "In \($0), \(English.count(followers, "replica")) \(followers == 1 ? "follows" : "follow") asynchronously, so reads there lag."
+        "In \($0), \(English.count(followers, "replica"))\(remote.count > 1 ? " in all" : "") \(followers == 1 ? "follows" : "follow") asynchronously, so reads there lag."
       },
       isManual ? "If \(code(home)) is lost, an operator promotes another region." : nil,
     ]

@@ -41,6 +41,7 @@ enum OfflineWork {
       (online["from"], online["writes"]) = (.texts(connected), writes)
       // With one server region, no link can separate those clients from their store.
       if workload.input.regions.count < 2 { online["requirements", "on_partition"] = nil }
+      if online["requirements"]?.entries.isEmpty == true { online["requirements"] = nil }
       sketch.addWorker("\(name)-online", beside: nil, online)
       value["from"] = .texts(regions)
     }

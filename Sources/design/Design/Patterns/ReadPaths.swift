@@ -13,6 +13,8 @@ enum ReadPaths {
   private static let tightBound = 20.0
   /// The planned capacity of one replica, in reads and in scanned rows per second.
   private static let replicaLimits = (reads: 20_000.0, rows: 10e6)
+  /// The rate from which the rows that are read with objects get a cache too.
+  private static let busyRows = 5000.0
   /// The largest data set that each process can keep in memory, in bytes.
   private static let localLimit = 250e6
   /// The size from which a response is worth a conditional request, in bytes.
@@ -280,6 +282,13 @@ enum ReadPaths {
     }.compactMap(\.stalenessBound)
     let ttl = min(86400, (bounds.min() ?? .infinity) / 2)
     sketch.stores[cdn]["cache", "ttl"] = .time(ttl)
+    // The rows that the operation reads with its objects are as busy, and as far from its clients.
+    let mayLag =
+      operation.stalenessBound.map { $0 >= 2 }
+      ?? (operation.plan.requirements.consistency?.value == .eventual)
+    let cached =
+      mayLag && !operation.hasSession && items.count < all.count
+        && workload.rate(of: operation) > busyRows ? cache(name, &sketch, workload) : nil
     let isPushed =
       operation.latencyTarget != nil
       && sketch.affirms(.pushesToEdges(operation: name), remedying: name)
@@ -292,6 +301,7 @@ enum ReadPaths {
     }
     return [
       items.allSatisfy(\.isBlob) ? "objects" : "responses": "", "ttl": timeText(ttl),
+      "rows": cached?["items"] ?? nil, "expiry": cached?["ttl"] ?? nil,
       "deleted": isDeleted ? "" : nil, "pushed": isPushed ? "" : nil,
       "items": codes(items.map(\.name)), "ratio": countText(100 * edgeHitRatio) + "%",
       "misses": rateText(rate * (1 - edgeHitRatio)),

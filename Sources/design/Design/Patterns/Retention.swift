@@ -26,7 +26,13 @@ enum Retention {
     let hot = max(item.readers.isEmpty ? hotTime.unread : hotTime.read, window + hotTime.margin)
     let bytes = workload.load(of: item).bytes
     guard lifetime > coldFactor * hot, bytes > 0 else { return nil }
-    let share = hot / min(lifetime, 2 * horizon)
+    // Without a lifetime, the inserts decide how much of the data is recent.
+    let recent =
+      item.lifetime == nil
+      ? workload.facts.growthRate(of: item) * (item.valueSize ?? SizeEstimate.usual.rowSize) * hot
+      : 0
+    let share = max(hot / min(lifetime, 2 * horizon), recent / bytes)
+    guard coldFactor * share < 1 else { return nil }
     var value = sketch.data[name]
     let compression = item.value.compression?.value
     let homes = DataGroup(items: [item], store: nil).homes(workload)

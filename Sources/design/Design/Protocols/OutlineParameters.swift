@@ -48,6 +48,12 @@ struct OutlineParameters {
     // Recover repeatable work sooner to meet a deadline, since an early retry only wastes a call.
     let deadline = operation.plan.requirements.deadline?.value.inSeconds
     if isRepeatable, let deadline { age = min(age, roundTime(max(1.5 * run, deadline / 4))) }
+    // A prepared transaction holds its locks until the job decides it.
+    if operation.plan.requirements.atomicity?.value == .allOrNothing,
+      let limit = operation.plan.requirements.recoveryTime?.value.inSeconds
+    {
+      age = min(age, max(1, (limit / 2).rounded(.down)))
+    }
     let stated = operation.value.retries?.value.maxElapsed?.value.inSeconds
     let keySpan =
       callees.contains(where: \.takesKeys) && !operation.tolerates(.duplicate) ? window / 2 : nil
@@ -95,6 +101,7 @@ struct OutlineParameters {
           $0.takesKeys && $0.value.idempotencyWindow?.value.inSeconds ?? Self.usualWindow == window
         }),
       "lease": timeText(lease),
+      "deadline": operation.plan.requirements.deadline.map { timeText($0.value.inSeconds) },
       "lock": operation.value.holds.map { code("\($0.value)") },
       "signed": timeText(signed), "abandoned": timeText(uploadAge),
       "wait": waits.map(\.value.inSeconds).max().map(timeText), "earlier": codes(waits.map(\.name)),
@@ -165,6 +172,7 @@ struct OutlineParameters {
       "writes": codes(operation.writes.map(\.name)), "writeless": flag(operation.writes.isEmpty),
       "rows": codes(rows.map(\.name)), "objects": codes(unique(objects.map(\.item.name))),
       "stores": codes(unique(rows.compactMap(\.home?.name))),
+      "copied": flag(objects.contains { $0.item.home?.allRegions.count ?? 0 > 1 }),
       "deletes": flag(isDeleting), "adds": flag(!isDeleting),
       "unstated": flag(objects.contains { $0.update.value == nil }),
       "tested": codes(tested.map(\.name)), "shared": codes(shared.map(\.name)),
@@ -174,7 +182,9 @@ struct OutlineParameters {
       "totals": codes(operation.reads.filter { !$0.value.derivedFrom.isEmpty }.map(\.name)),
       "origins": codes(unique(operation.reads.flatMap { $0.value.derivedFrom.values })),
       "replaces": flag(
-        rows.contains { !operation.appends(to: $0) && !operation.changesAmount(of: $0) }),
+        rows.contains {
+          !operation.appends(to: $0) && !operation.changesAmount(of: $0) && !$0.isBounded
+        }),
       "reserved": codes(limited.map(\.name)), "unreserved": flag(limited.isEmpty),
       operation.plan.writes.allSatisfy { $0.update.value == .delete } ? "erases" : "changes": "",
       "transition": flag(

@@ -69,8 +69,8 @@ enum Servers {
       let count = Set(zones.map { $0.prefix { $0 != "/" } }).count
       let isRerouted = count > 1 && rerouted[name] != nil
       let spare = isRerouted ? max(spare, Double(count) / Double(count - 1)) : spare
-      // Three missed checks must fit into the recovery time, and more than one a second is too noisy.
-      let interval = min(10, max(1, (rerouted[name, default: .infinity] / 3).rounded(.down)))
+      // Three missed checks must fit into half of the recovery time, and more than one a second is too noisy.
+      let interval = min(10, max(1, (rerouted[name, default: .infinity] / 6).rounded(.down)))
       let check: YAMLValue = ["seen_from": "clients", "interval": .time(interval), "missed": "3"]
       sketch.services[name].fill(["health_check": isRerouted ? check : nil])
       let each = whole(min(spare * rate / instanceRate, mostInstances) / Double(zones.count))

@@ -159,7 +159,10 @@ struct Sharding {
     let shards = "\(countText(Double(count))) \(store.role == .broker ? "partitions" : "shards")"
     guard let (measure, load, each) = fullest, load > each else { return ["shards": shards] }
     return [
-      "shards": shards, "load": measure.text(load), "each": measure.amount(rounded(each)),
+      "shards": shards,
+      "load":
+        (load / each - (load / each).rounded(.down) < 0.001 && count > Int(load / each)
+        ? "just over " : "") + measure.text(load), "each": measure.amount(rounded(each)),
       "primary": store.isSourceOfTruth ? "" : nil,
       "least": count > max(2, whole(load / each)) ? "" : nil,
     ]

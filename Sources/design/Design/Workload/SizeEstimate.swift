@@ -14,7 +14,7 @@ struct SizeEstimate {
   let assumedFactors: Int
 
   /// The row size in bytes and the period in seconds that stand in for omitted ones.
-  private static let usual = (rowSize: 500.0, period: 365 * 86400.0)
+  static let usual = (rowSize: 500.0, period: 365 * 86400.0)
   /// The longest period that an estimate covers, in seconds.
   private static let horizon = 5 * usual.period
 

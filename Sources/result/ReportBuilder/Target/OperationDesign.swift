@@ -63,6 +63,9 @@ struct OperationDesign {
         node.readsGlobalIndex
           ? "index read" : target == .nearest ? "nearest replica" : "\(target.rawValue) read")
     }
+    if words.isEmpty, plan.writes.contains(where: { !$0.states.isEmpty }) {
+      words = ["conditional write"]
+    }
     if words.isEmpty {
       words = [node.writes.isEmpty ? (node.reads.isEmpty ? "call" : "plain read") : "plain write"]
     }
