@@ -1077,7 +1077,10 @@
         to: "Give each item a home region, which keeps serving that item during a partition."
         favours: availability
         stance: ap
-        cost: Requests for the other side's values fail during a partition.
+        cost:
+          - say: Requests for the other side's values fail during a partition.
+          - if: known(operation.must_outlive_region) && operation.must_outlive_region
+            also: &lost_with_region What one side accepts alone is lost with its region, so this gives up `data_loss` too.
         decision: how a value determines its owner
         record:
           - if: at_risk.all(d, d.invariants == ['unique'])
@@ -1087,7 +1090,10 @@
           - say: "data.{at_risk}.home: per-item"
       - to: Accept each request as `pending`, and confirm or reject it when the partition heals.
         favours: latency
-        cost: A pending request can be rejected later.
+        cost:
+          - say: A pending request can be rejected later.
+          - if: known(operation.must_outlive_region) && operation.must_outlive_region
+            also: *lost_with_region
         stance: ap
         decision: how a client learns the outcome of a pending request
         record: .writes

@@ -381,6 +381,11 @@
       say: >-
         Store the message IDs in a set and count its members instead of incrementing {names(added)}. Alternatively,
         store each ID in the same atomic write as the increment, and skip IDs that already exist.
+    - if: operation.effect_calls.exists(s, known(s.idempotency_keys) && !s.idempotency_keys)
+      say: >-
+        A redelivery also repeats the call to {names(operation.effect_calls)}, which no transaction covers. Commit a claim with the
+        message's ID before the call, call only if the claim is new, and leave an unknown outcome to a person. Store that ID with
+        each write too.
     - if: size(added_at) > 1
       say: >-
         Store the message ID in each of {names(added_at)}, in the same atomic write as that store's update, because no

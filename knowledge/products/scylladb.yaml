@@ -586,11 +586,11 @@ reports:
 snippets:
   - settings: [write_consistency]
     language: java
-    first: // In the client, for every write.
+    first: // In the client, for each write that this setting covers.
     code: write = write.setConsistencyLevel(ConsistencyLevel.VALUE);
   - settings: [read_consistency]
     language: java
-    first: // In the client, for every read.
+    first: // In the client, for each read that this setting covers.
     code: read = read.setConsistencyLevel(ConsistencyLevel.VALUE);
   - settings: ["serial_consistency: SERIAL", "serial_consistency: LOCAL_SERIAL"]
     language: java

@@ -44,6 +44,12 @@ extension ComparisonPlanner {
     {
       return nil
     }
+    // The simulation has only this store, so it cannot show that another component stops the operation.
+    if isAvailable, let node = analysis.facts.graph.operation(name),
+      analysis.failureEffects.partition(of: node).state == .refuses
+    {
+      return nil
+    }
     let other =
       hasLeaders
       ? variant(of: today, .asynchronous)

@@ -59,7 +59,7 @@ extension DesignReader {
       store.lacksRowLocks = node.lacks(.rowLock)
       store.lacksConditionalWrites = node.lacks(.compareAndSet)
       store.isLeaderless = node.isLeaderless
-      store.lacksOutbox = node.offers(.outbox) == false
+      store.lacksOutbox = node.offers(.outbox) == false || node.needsWriteWithoutOutbox
       if record.flag("transactions") == false {
         store.transactions = .unsupported
       } else if record.flag("one_request_transactions") == true {

@@ -123,9 +123,10 @@ extension AbstractDesign {
     }
   }
 
-  /// The longest TTL that every reader of the store's cache entries accepts.
+  /// Half of the longest TTL that every reader of the store's cache entries accepts, which leaves time for a lag.
   func expiry(forCachesIn store: Int) -> Duration {
     cells.indices.filter { cells[$0].store == store && isCache($0) }
-      .map { staleness(of: $0) ?? Self.defaultStaleness }.min() ?? Self.defaultStaleness
+      .map { staleness(of: $0).map { $0 * 0.5 } ?? Self.defaultStaleness }.min()
+      ?? Self.defaultStaleness
   }
 }

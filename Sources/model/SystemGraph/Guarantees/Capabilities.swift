@@ -64,6 +64,15 @@ extension StoreNode {
       }
   }
 
+  /// Whether a publisher reads and then writes an item, and so needs a conditional write that no outbox row can join.
+  package var needsWriteWithoutOutbox: Bool {
+    capability(.outbox)?.exclusions.contains(.conditionalWrite) == true
+      && writers.contains { writer in
+        !writer.publishes.isEmpty
+          && writer.writes.contains { $0.home === self && writer.reads.contains(identical: $0) }
+      }
+  }
+
   private var isAnalytical: Bool { product?.family == .analytics }
 }
 

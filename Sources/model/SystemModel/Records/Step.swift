@@ -53,7 +53,7 @@ public struct Step: Record {
     Field(
       "calls", \.calls, default: Calls(services: []),
       "Services that the step calls, including external ones.",
-      affects: [.atomicity, .latency, .availability, .exactlyOnce, .dataLoss])
+      affects: [.atomicity, .latency, .availability, .exactlyOnce])
     Field(
       "undo", \.undo, "Name of the compensating action that reverts the step.",
       affects: [.atomicity])

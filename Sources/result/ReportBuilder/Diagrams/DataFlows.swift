@@ -138,7 +138,8 @@ struct DataFlows {
     let own = Part.operation(operation.name)
     for sent in operation.publishes {
       guard let broker = sent.store else { continue }
-      let source = operation.plan.writes.lazy.compactMap(\.primary).first
+      let written = operation.plan.writes.compactMap(\.primary)
+      let source = written.first { $0.role != .blob } ?? written.first
       if let source, sent.via.value == .outbox || sent.via.value == .cdc {
         if source === broker {
           add(own, .store(broker.name), .outbox, sent.event)

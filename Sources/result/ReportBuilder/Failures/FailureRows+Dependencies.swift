@@ -21,7 +21,8 @@ extension FailureRows {
   }
 
   private var caches: [ReportedFailure] {
-    graph.stores.filter(\.isCache).prefix(ReportResult.rowLimit).map { cache in
+    graph.stores.filter { $0.isCache && !$0.isInProcess }.prefix(ReportResult.rowLimit).map {
+      cache in
       let isCDN =
         cache.product.flatMap { analysis.knowledge.archetypes.archetype(of: $0.id) }?.kind == .cdn
       return ReportedFailure(

@@ -98,6 +98,14 @@ extension FailureRows {
     if key.separates(store.allRegions), harms.contains(.twoLeaders) {
       return "the writes to % on one side of a split brain"
     }
+    if key.separates(store.allRegions),
+      store.data.contains(where: {
+        $0.value.conflict?.value == .lastWriterWins && $0.isWrittenInSeveralRegions
+          && $0.home === store
+      })
+    {
+      return "the earlier of two concurrent writes to one row of %"
+    }
     guard harms.contains(.lostWrites), failsWritableNode(of: store, key) else { return nil }
     return store.copies == 1
       ? "possibly the data on that node of %" : "possibly the latest writes to %"

@@ -197,7 +197,14 @@ package struct PlanText {
       return all.isEmpty ? "" : " (\(Phrasing.steps(all.sorted())))"
     }
     func causes(_ stated: StatedRequirement) -> [Finding] {
-      stated.results.filter { !$0.conclusion.holds }.compactMap(\.finding)
+      let open = stated.results.filter { !$0.conclusion.holds }
+      // A result names one finding, but others that break the same requirement need their steps too.
+      let subjects = Set(open.map(\.subject.name))
+      let others = report.analysis.findings.filter { finding in
+        finding.broken == stated.kind
+          && FindingOperations.names(of: [finding])?.contains(where: subjects.contains) == true
+      }
+      return open.compactMap(\.finding) + others
     }
     let lost = lostWithNewStores
     let outcomes = byPath(report.analysis).mapValues { stated in

@@ -46,6 +46,12 @@ extension RequirementCheck {
   private func history(of store: StoreNode, for writer: OperationNode, acceptsLoss: Bool) -> History
   {
     if let split = store.unfencedFailover { return .broken(split) }
+    // This outline has the writer store each object in two regions.
+    if store.role == .blob, graph.description.isNew,
+      writer.value.outline.values.contains("two-region-upload")
+    {
+      return .kept
+    }
     let required = writer.plan.requirements
     let leavesRegion = required.survive?.value == .region && store.nodes.regions.count > 1
     let kept = durability(
