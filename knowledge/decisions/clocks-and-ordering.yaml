@@ -143,7 +143,7 @@ options:
       - if: operation.is_write && !in_total_order && operation.writes.all(d, !d.is_written_apart)
         strength: strong
         why:
-          - if: senders_retry
+          - if: senders_retry || size(operation.called_by) > 0
             say: Retried and backlogged messages arrive after newer ones, so only the sender knows the true order.
           - say: >-
               All writes to a given record in {names(operation.writes)} already go through one node, which can assign

@@ -336,6 +336,25 @@
             and applies them in order in one transaction that locks the row: $commits instead of $hot.
         - Respond to each request after the commit. The row lock keeps the result correct if two processes overlap.
 
+- topic: busy-consumers
+  for: operation
+  stage: data-paths
+  when:
+    - size(operation.consumes) > 0 && operation.is_write && operation.is_short_form && operation.peak_rate >= 10000.0
+    - "!known(operation.batch) && size(operation.calls) + size(operation.read_then_write) + size(operation.publishes) == 0"
+    - >-
+      operation.writes.all(d, size(d.derived_from) > 0 && size(d.invariants) == 0 &&
+      d.readers.all(o, known(o.requirements.staleness) && o.requirements.staleness >= duration('10s')))
+  asks: Does {operation.name} commit each event by itself?
+  options:
+    batched-copy:
+      title: Batched updates
+      summary: A consumer combines each batch of events by key, and commits them together.
+      edits: {batch: {size: 1000, wait: 1s}}
+      build:
+        - >-
+          Take up to 1,000 events or 1 s at a time, combine them by key, and write the results with the batch's position. Acknowledge
+          after the commit.
 - topic: hot-rows
   for: data
   stage: sizing
@@ -353,6 +372,7 @@
       phrase: slotted counters
       summary: The busiest counters are spread over several rows, which readers sum.
       excluded: [{if: size(data.invariants) > 0, why: Each part would need its own bound.}]
+      supported: &divisible [{if: "true", strength: moderate, why: More rows take more updates.}]
       rewrite: slotted-counter
       page: sharding
       problem: &one_row
@@ -373,6 +393,7 @@
       phrase: a quantity divided into shares
       summary: The busiest amounts are divided among several rows, each of which keeps its own bound.
       excluded: [{if: size(data.invariants) == 0, why: A counter without a bound needs no shares.}]
+      supported: *divisible
       rewrite: slotted-counter
       page: sharding
       problem: *one_row
@@ -1021,6 +1042,34 @@
             in the transaction of the write, chosen by the request's key. Have $changers change all copies in one
             transaction, and run both at the serializable level.
 
+- topic: checked-reads
+  for: operation
+  stage: safeguards
+  when: operation.is_write && size(operation.reads) > 0 && operation.is_short_form && !known(operation.isolation)
+  asks: What keeps the data that {operation.name} has checked from changing before it commits?
+  options:
+    common-lock:
+      title: Protection from write skew
+      summary: Two operations that touch the same items take one lock, or run at the serializable level.
+      rewrite: write-skew
+      build:
+        - >-
+          $rivals can change $read after $subject has read it, and commit its write to $written first (write skew). If that
+          read decides the write, run both at the serializable level, or have both lock one row first.
+- topic: reclaimed-rows
+  for: data
+  stage: safeguards
+  when: known(data.states) && data.writers.exists(o, known(o.polls.older_than))
+  asks: What stops a stalled worker once its row of {data.name} was handed to another?
+  options:
+    numbered-attempts:
+      title: Numbered attempts
+      summary: Only the current attempt can finish a row.
+      rewrite: reclaimed-rows
+      build:
+        - >-
+          $jobs returns rows to an earlier state, so a stalled worker can finish during its successor's attempt. Increment an
+          attempt number with each claim, require it in every later write, and store each output under it.
 - topic: blueprint-races
   for: operation
   stage: safeguards

@@ -184,7 +184,9 @@
           price: others can see a partially completed request
       test: [a crash or a rejection at any step ends with every step done or compensated]
       summary: The operation records its progress, calls each service in turn, and compensates after a rejection.
-      parameters: &resumed ["Each call has an idempotency key, and a job resumes a saga that has not moved for $age."]
+      parameters: &resumed
+        - A job claims and resumes a saga that has not moved for $age.
+        - {if: keyed, say: Each call has an idempotency key.}
       excluded:
         - {if: is_single, why: One call needs no coordination.}
         - {if: only_informs, why: The spec names nothing that a compensation could undo.}
@@ -422,6 +424,12 @@
     at-most-once-send:
       title: At-most-once send
       decisive:
+        - if: unsure
+          harm: violation
+          because: $subject can lose the outcome of its call, which is assumed to change something, and $callee takes no idempotency key.
+          rules_out: a blind retry
+          do: record each call to $callee that has an effect, instead of retrying it blindly
+          price: an unknown outcome needs a lookup or an operator
         - harm: violation
           because: $subject can lose the outcome of its call in a crash or a timeout, and $callee takes no idempotency key.
           rules_out: a blind retry
@@ -511,7 +519,9 @@
   when:
     - "!operation.is_short_form && !known(operation.coordinated_by) && !known(operation.progress)"
     - "!(known(operation.requirements.atomicity) && operation.requirements.atomicity == 'none')"
-    - size(operation.effect_calls) > 1 || size(operation.effect_calls) == 1 && operation.is_write && is_atomic
+    - >-
+      size(operation.effect_calls) > 1 ||
+      size(operation.effect_calls) == 1 && operation.is_write && (is_atomic || operation.steps.exists(s, s.has_undo))
   asks: What makes the steps of {operation.name} survive a crash or a timeout?
   options:
     prepared-steps:

@@ -238,7 +238,7 @@
   options:
     events-in-table:
       title: Events in an outbox table
-      test: ["a consumer that crashes skips no event, and applies none twice"]
+      test: ["a consumer that crashes skips no event, and repeats no write"]
       summary: Consumers poll the outbox table. A broker carries only the events that the table cannot.
       supported: [{if: "true", strength: strong, why: It needs no further product.}]
       rewrite: events-in-table
@@ -390,7 +390,7 @@
           rules_out: reads from the primary
           do: serve $subject from a replica in each region
           price: those reads can be stale
-      test: ["reads continue while the primary is unreachable"]
+      test: ["reads continue while the primary is unreachable, for as long as their requirements allow"]
       phrase: replica reads
       summary: The operation reads from a replica, which can lag.
       excluded: [{if: "!may_read_locally || !may_lag || !operation.can_be_called && !known(operation.every)", why: The operation needs current data.}]
@@ -413,7 +413,9 @@
         - if: regions
           detail: If the local replica does not respond, as after the loss of its zone, read from $primary.
         - if: [regions, bound]
-          say: Reject the reads of a replica that lags by more than $bound.
+          say: >-
+            Reject the reads of a replica that lags by more than $bound. A longer partition or outage of $primary then stops
+            them, which the availability estimate omits; to serve older data instead, set `on_partition: continue`.
           detail: A replica that is cut off keeps aging.
         - if: [trip, movable]
           detail: >-
@@ -510,8 +512,8 @@
             and respond with `304 Not Modified` if the client has that version. The price does not include this traffic.
         - checklist: network-splits
           say: >-
-            If the store is unreachable, the copy ages. Decide whether a request fails once the copy is older than its
-            `staleness`.
+            If the store stays unreachable until the copy is older than its `staleness`, reject the request, unless you
+            prefer outdated data.
       confirm: [{if: unsized, say: "All of $unsized takes at most 250 MB. Set `size`."}]
     cdn:
       title: CDN
@@ -641,7 +643,13 @@
       title: Regional failover
       summary: An operator fences the old primary and promotes another region.
       rewrite: regional-failover
-      build: [{checklist: correlated-failure, say: "After a region outage, an operator stops the writers in the old region, and moves the writes to $region. Rehearse this every quarter."}]
+      build:
+        - checklist: correlated-failure
+          say: After a region outage, an operator stops the writers in the old region, and moves the writes to $region. Rehearse this every quarter.
+        - if: blocking
+          say: >-
+            After the loss of either region, commits block until the operator has them wait for one standby. Writes are then in
+            one region only.
 
 - topic: servers
   for: system

@@ -395,3 +395,109 @@ a webhook that takes from an amount has no version:
     data: {capacity: {class: inventory, invariants: [non-negative]}}
     operations: {activate: {called_by: [grid], rate: 2/s, reads: [capacity], writes: [capacity]}}
   omits: [apply only a higher one]
+
+the headline says that a call may only read:
+  spec: |
+    services: {shop: {external: true}}
+    data: {prices: {class: telemetry}}
+    operations: {check: {rate: 60/s, calls: [shop], writes: [prices], publishes: [Dropped]}, alert: {consumes: [Dropped]}}
+  says: [each call to `shop` that has an effect]
+  omits: [applies none twice]
+
+a busy consumer writes in batches, and its sender is AP:
+  spec: |
+    topology: {regions: {us: {zones: [a, b, c]}, eu: {zones: [a, b, c]}}, links: [{between: [us, eu], rtt: 90ms}]}
+    data: {probes: {class: telemetry, size: 10TB}, speeds: {class: telemetry, items: 80M, derived_from: probes}}
+    operations:
+      report: {from: [us, eu], rate: 100k/s, writes: {probes: {update: append}}, publishes: [Probe], requirements: {on_partition: continue}}
+      sum: {consumes: [Probe], writes: [speeds]}
+      route: {from: [us, eu], rate: 12k/s, reads: [speeds], requirements: {staleness: 2m, on_partition: continue}}
+  says: [combine them by key]
+  omits: [20 shards, CP writes]
+
+a read that decides a write is protected from write skew:
+  spec: |
+    data: {friends: {class: other, invariants: [unique]}, blocks: {class: identity}}
+    operations: {accept: {rate: 30/s, reads: [blocks], writes: [friends]}, block: {rate: 8/s, writes: [blocks, friends]}}
+  says: [(write skew)]
+
+every region's read replicas are named, with the cost of their bound:
+  spec: |
+    topology: {regions: {us: {zones: [a, b, c]}, asia: {zones: [a, b, c]}}, links: [{between: [us, asia], rtt: 160ms}]}
+    data: {friends: {class: other, size: 3TB}}
+    operations:
+      add: {from: [us], rate: 30/s, writes: [friends]}
+      list: {from: [us, asia], rate: 120k/s, reads: [friends], requirements: {staleness: 1s, latency: {p99: 50ms}}}
+  says: ["`us` also has 2 read replicas", which the availability estimate omits]
+
+steps commit separately, and a compensation is recorded:
+  spec: |
+    services: {model: {external: true, idempotency_keys: false}}
+    data: {turns: {class: messages, size: 12TB}, credits: {class: money, invariants: [non-negative]}}
+    operations:
+      ask:
+        rate: 700/s
+        repeated_by_users: true
+        steps: [{do: take, writes: {credits: {update: decrement}}, undo: give}, {do: make, calls: model}, {do: save, writes: [turns]}]
+  says: [recorded steps (outline)]
+  omits: [one shard commits both, Each call has an idempotency key]
+
+a reassigned row numbers its attempts, and open problems get a step:
+  spec: |
+    data: {tasks: {class: other, states: {idle: [running], running: [done, idle]}, transient: [idle, running]}}
+    operations:
+      submit: {rate: 10/s, writes: {tasks: {update: insert}}}
+      assign: {rate: 10/s, writes: {tasks: {from: idle, to: running}}}
+      finish: {rate: 10/s, writes: {tasks: {from: running, to: done}}}
+      reassign: {every: 30s, polls: {data: tasks, state: running, older_than: 10m}, writes: {tasks: {from: running, to: idle}}}
+  says: [Increment an attempt number, Fix the open problems]
+
+a partition loses the earlier of two writes:
+  spec: |
+    topology: {regions: {us: {zones: [a, b, c]}, eu: {zones: [a, b, c]}}, links: [{between: [us, eu], rtt: 80ms}]}
+    data: {roster: {class: session, items: 2M}}
+    operations: {beat: {from: [us, eu], rate: 600/s, writes: [roster], requirements: {on_partition: continue}}}
+  says: [earlier of two concurrent writes]
+
+stock that has a row is claimed by a condition:
+  spec: |
+    data: {kits: {class: inventory, items: 120k, invariants: [unique]}}
+    operations: {assign: {rate: 1/s, reads: [kits], writes: [kits]}}
+  says: [Write only if the row is unchanged]
+
+a webhook is ordered by its sender:
+  spec: |
+    services: {crm: {external: true}}
+    data: {deals: {class: order}}
+    operations: {changed: {called_by: [crm], rate: 3/s, writes: {deals: {update: upsert}}, requirements: {ordering: per-key}}}
+  omits: [already go through one node]
+
+a local copy is no server, and outlasts a failover:
+  spec: |
+    data: {puzzles: {class: content, size: 200MB}}
+    operations: {put: {rate: 1/min, writes: [puzzles]}, get: {rate: 9k/s, reads: [puzzles], requirements: {staleness: 1m}}}
+  says: [at least every 15 s]
+  omits: ["`local-copy` is down"]
+
+a home region gives up the writes of a lost one:
+  spec: |
+    topology: {regions: {north: {zones: [a, b, c]}, south: {zones: [a, b]}}, links: [{between: [north, south], rtt: 25ms}]}
+    data: {duties: {class: booking}}
+    operations:
+      assign:
+        from: [north, south]
+        rate: 2/s
+        reads: [duties]
+        writes: {duties: {update: insert}}
+        requirements: {on_partition: continue, data_loss: none, survive: region, recovery_time: 30m}
+  says: [gives up `data_loss` too, commits block until the operator]
+
+objects stay in two regions for a reader of its own writes:
+  spec: |
+    requirements: {data_loss: none, survive: region, recovery_time: 4h}
+    topology: {regions: {de: {zones: [a, b, c]}, fr: {zones: [a, b, c]}}, links: [{between: [de, fr], rtt: 12ms}]}
+    data: {cases: {class: order}, files: {class: blob, size: 2TB}}
+    operations:
+      open: {from: [de], rate: 1/s, writes: [files, cases]}
+      read: {from: [de], rate: 3/s, reads: [cases, files], requirements: {consistency: read-your-writes}}
+  omits: [found no design]

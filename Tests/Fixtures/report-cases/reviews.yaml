@@ -150,12 +150,13 @@ an ignored call loses no data:
     stores: {db: {product: dynamodb, replicas: [eu]}, jobs: {product: sqs, replicas: [eu]}}
     data: {deposits: {store: db, class: money}}
     operations:
-      file: {publishes: {Filed: jobs}}
+      file: {writes: [deposits], publishes: {Filed: jobs}}
       charge:
         consumes: {Filed: {from: jobs, ack: after-processing}}
+        idempotent: false
         requirements: {exactly_once: true}
         steps: [{do: record, writes: [deposits]}, {do: notify, calls: mail, on_error: ignore}]
-  omits: ["`data_loss: none` | **not met**"]
+  omits: ["breaks it: swallowed error"]
 
 stated quorums are raised:
   spec: |
@@ -180,3 +181,39 @@ a job that deletes before it credits loses amounts:
         steps: [{do: drain, reads: [pending], writes: {pending: {update: delete}}}, {do: add, writes: {earned: {update: increment}}}]
   says: [into a named batch]
   omits: [Duplicate import]
+
+a redelivery repeats a call that takes no key:
+  spec: |
+    services: {printers: {external: true, idempotency_keys: false}}
+    stores: {db: {product: postgresql}, jobs: {product: sqs}}
+    data: {resin: {store: db, class: inventory}, prints: {store: db, class: order}}
+    operations:
+      approve: {publishes: {Approved: jobs}}
+      print:
+        consumes: {Approved: {from: jobs, ack: after-processing}}
+        idempotent: false
+        steps: [{do: take, writes: {resin: {update: decrement}}}, {do: start, calls: printers}, {do: record, writes: [prints]}]
+  omits: [in the transaction that updates]
+
+no outbox row joins a conditional write that the operation needs:
+  spec: |
+    stores: {ring: {product: cassandra, replicas: [eu/a, eu/b, eu/c]}, bus: {product: sqs}}
+    data: {credit: {store: ring, class: money}}
+    operations:
+      add: {reads: [credit], writes: [credit], guard: none, publishes: {Added: {to: bus, via: dual-write}}}
+      fee: {consumes: {Added: bus}, idempotent: true}
+  omits: ["via: outbox}"]
+
+a TTL leaves time for a lag:
+  spec: |
+    stores: {db: {product: postgresql}, memo: {product: redis, role: cache, cache: {ttl: 1h, invalidation: none}}}
+    data: {passes: {stores: [db, memo], class: identity}}
+    operations: {revoke: {writes: [passes]}, check: {reads: [passes], requirements: {staleness: 10s}}}
+  omits: ["ttl: 10s"]
+
+an eventual read of a managed table waits for no failover:
+  spec: |
+    stores: {table: {product: dynamodb, replicas: [eu]}}
+    data: {guides: {store: table, class: content}}
+    operations: {edit: {writes: [guides]}, read: {reads: [guides], requirements: {consistency: eventual}}}
+  omits: [eventually consistent | waits for failover]

@@ -68,6 +68,10 @@ package struct OperationBehavior: Sendable {
   ) -> (stance: Stance?, behavior: String)? {
     if node.isOffline { return (.available, "works offline") }
     if node.isInProcess { return (.available, "uses only process memory") }
+    let mustContinue = node.plan.requirements.onPartition?.value == .continue
+    if model == nil, mustContinue, effect.state == .goesOn {
+      return (.available, "stays available")
+    }
     let stores = node.stores.filter { !$0.isLocal }
     guard let model = model.flatMap({ ConsistencyModel($0) }),
       stores.contains(where: \.isReplicated)
@@ -80,7 +84,12 @@ package struct OperationBehavior: Sendable {
     let waiting =
       numbers.needsRestart
       ? "down until restarted" : failsOver && !isAlone ? "waits for failover" : "rejects requests"
-    let mustContinue = node.plan.requirements.onPartition?.value == .continue
+    // A read that may be stale needs no leader of a service that hides its replicas.
+    let needsNoLeader =
+      !isStrong && !node.hasEffects && node.value.readsFrom == nil && stores.allSatisfy(\.isService)
+    if needsNoLeader, !effect.isBetweenRegions, ![.goesOn, .ageing].contains(effect.state) {
+      return nil
+    }
     switch effect.state {
     case .refuses:
       return (isStrong ? .consistent : nil, effect.isBetweenRegions ? "rejects requests" : waiting)
@@ -100,7 +109,7 @@ package struct OperationBehavior: Sendable {
 }
 
 extension OperationNode {
-  fileprivate var hasEffects: Bool { !writes.isEmpty || !effects.isEmpty }
+  fileprivate var hasEffects: Bool { !writes.isEmpty || !effects.isEmpty || !publishes.isEmpty }
 
   fileprivate var usesOnlyShares: Bool {
     let items = reads + writes

@@ -272,7 +272,12 @@ struct StoreDescription {
       && voting.allSatisfy { region in
         store.tolerance?.writesContinue { $0.region == region } == false
       }
+    let readers =
+      store.nodes.nodes.count { $0.place.region == home }
+      - members.count { $0.place.region == home }
     return [
+      readers > 0 && !hidesNodes && !store.isDeployedPerSite
+        ? "\(code(home)) also has \(English.count(readers, "read replica"))." : nil,
       isSplit ? "Neither region has a majority, so the loss of either one stops the writes." : nil,
       codes(remote).map {
         "In \($0), \(English.count(followers, "replica"))\(remote.count > 1 ? " in all" : "") \(followers == 1 ? "follows" : "follow") asynchronously, so reads there lag."

@@ -125,17 +125,24 @@ enum ReadPaths {
       let added = count - (!remote.isEmpty || placement.offering.copies == nil ? 1 : 0)
       let known = workload.graph.store(store)?.value.replicas.values.count ?? 0
       var replicas = sketch.stores[store]["replicas"]?.items ?? []
-      var zones = (remote.isEmpty ? [placement.regions[0]] : placement.regions).flatMap(
-        workload.input.zones)
+      let regions = remote.isEmpty ? [placement.regions[0]] : placement.regions
+      var zones = regions.map(workload.input.zones)
       // Avoid the primary's zone: a replica there could acknowledge a commit, and then be lost with
       // the primary. The read replicas of a managed service never acknowledge one.
-      if zones.count > 1, placement.offering.isVendorFree || !workload.input.isRented(placement) {
-        zones.removeFirst()
+      if zones[0].count > 1, placement.offering.isVendorFree || !workload.input.isRented(placement)
+      {
+        zones[0].removeFirst()
       }
       let wanted = min(
         added * (remote.isEmpty ? 1 : placement.regions.count), placement.offering.mostReaders ?? 8)
       while replicas.count < known + wanted {
-        replicas.append(["place": .text(zones[replicas.count % zones.count]), "role": "learner"])
+        // Fill the regions in turn, and in each the zone that has the fewest replicas.
+        let used = replicas.compactMap { $0.text ?? $0["place"]?.text }
+        let choices = zones[(replicas.count - known) % zones.count]
+        let zone =
+          choices.min { one, other in used.count { $0 == one } < used.count { $0 == other } }
+          ?? choices[0]
+        replicas.append(["place": .text(zone), "role": "learner"])
       }
       // Readers that cannot fall back to the primary's region need a replica that outlasts a zone.
       for region in unique(remote)
@@ -330,10 +337,11 @@ enum ReadPaths {
     _ sketch: inout Sketch, _ workload: Workload
   ) -> Double {
     let bounds = items.flatMap(\.readers).compactMap(\.stalenessBound).filter { $0 >= 2 }
-    // The lag of a derived item uses up a part of the bound.
+    // The lag of a derived item uses up a part of the bound, and so does a failover that delays a poll.
     let age = DataAge.oldest(items.map(\.age))
     let spare = (bounds.min() ?? 60) - age.waits.seconds
-    let ttl = max(1, min(longestTTL, spare / (age.isDeferred ? 4 : 2))).rounded(.down)
+    let ttl = max(1, min(longestTTL, spare / (age.isDeferred || invalidation == "stream" ? 4 : 2)))
+      .rounded(.down)
     sketch.stores[cache].fill([
       "cache": [
         "ttl": .time(ttl), "invalidation": invalidation, "coalesces_misses": "true",

@@ -38,6 +38,8 @@ enum Rewrites {
     "time-partitions": Retention.partitions,
     "counter-row": RowLocks.counter,
     "lock-tested-row": RowLocks.testedRow,
+    "write-skew": RowLocks.skew,
+    "reclaimed-rows": Transitions.reclaimed,
     "versioned-write": RowLocks.versioned,
     "sequence": RowLocks.sequence,
     "index-facets": DerivedViews.facets,

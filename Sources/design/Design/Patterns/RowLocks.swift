@@ -97,6 +97,27 @@ enum RowLocks {
     return nil
   }
 
+  /// Finds another transaction that changes both an item that the operation only reads, and one that it writes.
+  static let skew: Rewrite = { name, sketch, workload in
+    guard let operation = workload.graph.operation(name), operation.calls.isEmpty,
+      sketch.operations[name]["guard"] != "row-lock"
+    else { return nil }
+    for read in operation.reads
+    where !operation.writes.contains(identical: read) && read.value.derivedFrom.isEmpty
+      && read.value.states == nil
+    {
+      for written in operation.writes where written.home === read.home && !written.isLog {
+        let rivals = unique(read.writers).filter {
+          $0 !== operation && $0.writes.contains(identical: written) && !$0.appends(to: written)
+        }
+        if !rivals.isEmpty {
+          return ["rivals": rivals.labels, "read": read.label, "written": written.label]
+        }
+      }
+    }
+    return nil
+  }
+
   /// Stores a value only if its version is newer.
   static let versioned: Rewrite = { name, sketch, workload in
     guard let operation = workload.graph.operation(name) else { return nil }

@@ -55,6 +55,23 @@ enum Transitions {
       ]
   }
 
+  /// Finds the jobs that return an old row to an earlier state, from which another worker takes it.
+  static let reclaimed: Rewrite = { name, _, workload in
+    guard let item = workload.graph.item(name), let states = item.value.states?.value.states else {
+      return nil
+    }
+    let jobs = unique(item.writers).filter { job in
+      job.value.polls?.value.olderThan != nil
+        && job.plan.writes.contains { write in
+          guard write.item === item, let target = write.newState.flatMap(states.firstIndex) else {
+            return false
+          }
+          return write.states.compactMap(states.firstIndex).contains { $0 > target }
+        }
+    }
+    return jobs.isEmpty ? nil : ["jobs": jobs.labels]
+  }
+
   /// Limits an option to operations with an unguarded read-modify-write. It makes no edits itself.
   static let unguarded: Rewrite = { name, _, workload in
     guard let operation = workload.graph.operation(name) else { return nil }
@@ -81,13 +98,15 @@ enum Transitions {
   }
 
   /// Like `unguarded`, but applies only if a database constraint is enough. A constraint cannot
-  /// prevent a lost update if the operation updates rows that another operation inserts, or if it
-  /// replaces the only matching row.
+  /// prevent a lost update if the operation updates rows that another operation inserts, claims
+  /// stock that already has a row, or replaces the only matching row.
   static let unguardedClaim: Rewrite = { name, sketch, workload in
     let stated = workload.input.analysis.facts.graph.operation(name)
     let isUpdate = stated?.writes.contains { item in
       stated?.reads.contains(identical: item) == true && stated?.appends(to: item) == false
-        && (item.invariants.contains(.exactlyOne) || item.writers.contains { $0.appends(to: item) })
+        && (item.invariants.contains(.exactlyOne)
+          || item.isOf(.inventory) && item.invariants.contains(.unique)
+          || item.writers.contains { $0.appends(to: item) })
     }
     return isUpdate == true ? nil : unguarded(name, &sketch, workload)
   }

@@ -86,17 +86,14 @@ struct Sharding {
     // Rows without an invariant can take the key of the rows that they are written with. Two contended items cannot.
     for item in open
     where fixed.contains(identical: item) && !item.isContended && !item.isBusinessRecord {
-      guard
-        let partner = item.writers.lazy.flatMap(\.writes).first(where: {
-          $0 !== item && fixed.contains(identical: $0)
-        })
+      guard let partner = item.writtenWith.first(where: fixed.contains(identical:))
       else { continue }
       keys[item.name] = keys[partner.name]
       fixed.removeAll { $0 === item }
       joined = unique(joined + [partner, item])
     }
     for item in movable {
-      let partner = item.writers.lazy.flatMap(\.writes).first(where: fixed.contains(identical:))
+      let partner = item.writtenWith.first(where: fixed.contains(identical:))
       guard let partner, keys[partner.name] != keys[item.name] else { continue }
       keys[item.name] = keys[partner.name]
       companions.append(item)
@@ -134,9 +131,11 @@ struct Sharding {
   }
 
   private func crossesShards(_ writer: OperationNode) -> Bool {
-    let written = writer.writes.filter(items.contains(identical:))
-    return Set(written.map { keys[$0.name] }).count > 1
-      || written.contains { !$0.invariants.isDisjoint(with: [.sumPreserved, .balanced]) }
+    writer.commits.contains { commit in
+      let written = commit.filter(items.contains(identical:))
+      return Set(written.map { keys[$0.name] }).count > 1
+        || written.contains { !$0.invariants.isDisjoint(with: [.sumPreserved, .balanced]) }
+    }
   }
 
   private func readsEveryShard(_ reader: OperationNode) -> Bool {
@@ -169,7 +168,22 @@ struct Sharding {
   }
 }
 
+extension OperationNode {
+  /// The items that each of its transactions writes.
+  fileprivate var commits: [[DataNode]] {
+    guard !value.steps.isEmpty else { return [writes] }
+    return plan.steps.enumerated().groups { $1.transaction.value.map { "\($0)" } ?? "step \($0)" }
+      .map { $0.flatMap(\.element.writes).map(\.item) }
+  }
+}
+
 extension DataNode {
+  /// The other items that a transaction writes together with this one.
+  fileprivate var writtenWith: [DataNode] {
+    writers.flatMap(\.commits).filter { $0.contains(identical: self) }.joined().filter {
+      $0 !== self
+    }
+  }
   /// The first field of the busiest query that lists its rows.
   fileprivate func listingField(_ workload: Workload) -> String? {
     readers.sorted { workload.rate(of: $0) > workload.rate(of: $1) }.lazy.flatMap(\.plan.reads)

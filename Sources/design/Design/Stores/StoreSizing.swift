@@ -92,7 +92,8 @@ enum StoreSizing {
       ], "failover_tested": "90d",
     ])
     return [
-      "region": code(placement.regions[1])
+      "region": code(placement.regions[1]),
+      "blocking": placement.layout.has(.remoteCommit) && placement.offering.isVendorFree ? "" : nil,
 
     ]
   }

@@ -67,7 +67,7 @@ package struct BuildSteps {
     let steps =
       [stores] + mechanisms + blueprints.steps.map { Step($0.title, [$0.body]) }
       + patterns.map { $0[0].outline == nil ? step(for: $0) : outline($0) }
-      + [transactions, safeguards]
+      + [transactions, safeguards, openProblems]
     let migration = target.migration.enumerated().map { "\($0 + 1). \($1)" }.joined(separator: "\n")
     return steps + [Step("Migrate in stages", [migration])]
   }
@@ -337,6 +337,18 @@ package struct BuildSteps {
     return Step(
       "Add the routine safeguards", [bullets(sessions + lines + advice)],
       tests: ["concurrent and repeated requests leave the data correct"])
+  }
+
+  /// The advice for the findings that remain, because only the user can change an operation's steps.
+  private var openProblems: Step? {
+    let prose = Prose(target.analysis)
+    let lines = target.shownFindings.filter { $0.rule.severity >= .medium && $0.choice == nil }
+      .groups(by: \.rule.id).map { alike in
+        "\(names(alike.map(\.subject.name))): \(prose.full(alike[0].instead))"
+      }
+    return Step(
+      "Fix the open problems", [bullets(lines)],
+      tests: ["`dsdesign analyze` no longer reports them for your changed spec"])
   }
 
   private func instruction(_ choice: Choice) -> String {

@@ -55,14 +55,14 @@ struct LeadTests {
   @Test func `a part without a design gets a reason, and no migration`() throws {
     let text = try report(
       """
-      requirements: {data_loss: none, survive: region}
+      requirements: {recovery_time: 1s, survive: region}
       data: {files: {class: blob}}
       operations: {put: {from: [eu], rate: 2/s, writes: {files: {update: insert}}}}
       """,
       topology:
         "regions: {eu: {zones: [a, b, c], provider: 'aws:eu-west-1'}, us: {zones: [a, b, c], provider: 'aws:us-east-1'}}"
     )
-    expect(text, has: "found no design that meets `data_loss`", "**No design for", lacks: "migrate")
+    expect(text, has: "found no design that meets", "**No design for", lacks: "migrate")
   }
 
   @Test(arguments: [("identity", "**Recommended:** Reject"), ("content", "**Assumed:** Serve")])
