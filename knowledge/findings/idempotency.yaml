@@ -47,8 +47,8 @@
         with the step's effect. Until then, retry only the idempotent steps.
     - if: repeats_a_call && operation.calls_know_no_repeat
       say: >-
-        Record each attempt durably before calling {names(operation.calls)}, which cannot recognize a repeated call. Answer
-        a retry from that record, without calling again.
+        Record each attempt durably before calling {names(operation.calls)}, which cannot recognize a repeated call. Insert that
+        record under the request's ID, in the first transaction of the request. Answer a retry from it, without writing or calling again.
     - if: repeats_a_call && size(operation.external_calls) == 0
       say: >-
         Send the same idempotency key to {names(operation.calls)} with every attempt. Without a key, retry only reads and

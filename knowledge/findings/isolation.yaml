@@ -635,7 +635,8 @@
     work still pending, and an idempotency key on one path does not cover the other.
   instead: >-
     Have both paths mark {names(pending)} as done with a conditional update, and run the follow-up work only if that
-    update succeeds. Alternatively, complete the work only in {operation.name}, and have the other path just display the
+    update succeeds. If several callbacks are due for one row, mark each by its ID instead.
+    Alternatively, complete the work only in {operation.name}, and have the other path just display the
     status.
   edit: ".guard: compare-and-set"
   points: [operation.called_by]

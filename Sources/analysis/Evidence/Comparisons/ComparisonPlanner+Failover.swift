@@ -81,6 +81,11 @@ extension ComparisonPlanner {
       if domain.isRegion, gaps[0].value.isFinite != gaps[1].value.isFinite {
         remarks += " The outage excludes the time to reroute the lost region's clients."
       }
+      if gaps[0].value.isFinite, gaps[1].value.isFinite,
+        analysis.facts.graph.store(store)?.value.failover?.value.mode?.value == .manual
+      {
+        remarks += " Every row has the manual failover of the spec."
+      }
       let faults = Self.faults(on: options.map(\.built))
       return Comparison(
         topic: .replication, subject: store, title: "\(marked(store)) loses \(domain.name)",

@@ -51,6 +51,12 @@ extension Candidates {
           steps[$0].writes.isEmpty && !steps[$0].reads.isEmpty
             && steps[..<$0].contains { !$0.writes.isEmpty }
         }
+      // Nor can an event that follows a call, if the last commit precedes that call.
+      let followsCall =
+        steps.lastIndex { !$0.calls.isEmpty && $0.condition == nil }.map { call in
+          direct.allSatisfy { design.operations[operation].publishes[$0].step ?? .max > call }
+            && steps[call...].allSatisfy(\.writes.isEmpty)
+        } ?? false
       let events = direct.map { design.operations[operation].publishes[$0].event }
       return [
         Candidate(
@@ -58,12 +64,15 @@ extension Candidates {
             + "transactional outbox."
             + (isDecidedLater
               ? " If a read after the commit decides on an event, make that decision in the consumer, where it sees concurrent runs."
+              : "")
+            + (followsCall
+              ? " The event follows a call, so insert its row with a record of that call's success, and have a job finish the runs that lack one."
               : ""),
           edits: direct.flatMap { position in
             [design.declaration(of: .outbox(operation: operation, publication: position))]
               + (design.operations[operation].publishes[position].when == nil
                 ? [] : [design.edit(operation: operation, publication: position, "when", to: nil)])
-          }, isPatch: !isDecidedLater)
+          }, isPatch: !isDecidedLater && !followsCall)
       ]
     }
   }

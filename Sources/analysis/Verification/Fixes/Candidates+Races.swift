@@ -365,7 +365,10 @@ extension Candidates {
       edits: [design.edit(["data", path[1], "home"], to: "per-item")])
     return shared.map {
       Candidate(
-        summary: "Keep \(code(path[1])) in \(code($0.name)), which all processes share.",
+        summary: "Keep \(code(path[1])) in \(code($0.name)), which all processes share."
+          + (path[0] == "data"
+            ? ""
+            : " All of them then wait for one holder, so lock each row separately, or use a conditional write instead."),
         edits: [design.edit(path, to: $0.name)])
     } + (path[0] == "data" ? [routing] : [])
   }

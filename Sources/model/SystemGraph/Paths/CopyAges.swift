@@ -72,8 +72,11 @@ package struct CopyAges {
 
   /// The lag of the changes that are made in another region, and that a consumer then brings to the store.
   private func uploads(of item: DataNode) -> DataAge {
-    guard !item.value.writtenIn.isEmpty, let regions = item.home?.allRegions, !regions.isEmpty,
-      case let remote = item.writingRegions.filter({ !regions.contains($0) }), !remote.isEmpty
+    let stated = item.value.writtenIn.isEmpty ? [] : item.writingRegions
+    let sites = item.writers.flatMap(\.consumes).compactMap(\.store).filter { $0.value.per != nil }
+      .flatMap(\.allRegions)
+    guard let regions = item.home?.allRegions, !regions.isEmpty,
+      case let remote = unique(stated + sites).filter({ !regions.contains($0) }), !remote.isEmpty
     else { return DataAge() }
     return DataAge(
       lags: item.writers.filter { !$0.consumes.isEmpty }.map {

@@ -82,7 +82,11 @@ struct DataFlows {
       }
       for store in unique(read.stores + [read.cache.value].compactMap(\.self)) {
         let isMiss = read.cache.value.map { $0 !== store } ?? false
-        add(.store(store.name), own, isMiss ? .miss : .read, read.item.name)
+        if isMiss, let cache = read.cache.value, cache.holdsEveryItem {
+          add(.store(store.name), .store(cache.name), .copy, read.item.name)
+        } else {
+          add(.store(store.name), own, isMiss ? .miss : .read, read.item.name)
+        }
         if operation.readsRemoteFollowers(of: store) {
           add(.replicas(store.name), own, .localRead, read.item.name)
         }
@@ -127,7 +131,9 @@ struct DataFlows {
   private mutating func addDirect(_ read: OperationPlan.ItemAccess, by operation: OperationNode) {
     for store in read.stores {
       if let cache = read.cache.value, cache !== store {
-        add(.store(store.name), .store(cache.name), .miss, read.item.name)
+        add(
+          .store(store.name), .store(cache.name), cache.holdsEveryItem ? .copy : .miss,
+          read.item.name)
       } else {
         add(.store(store.name), .clients, .direct, operation.name)
       }
@@ -185,4 +191,9 @@ extension OperationNode {
     [.nearest, .follower].contains(value.readsFrom?.value)
       && service?.places.contains { store.followerRegions.contains($0.region) } == true
   }
+}
+
+extension StoreNode {
+  /// Whether a cache is a complete copy, which no read misses.
+  fileprivate var holdsEveryItem: Bool { value.cache?.value.hitRatio?.value.fraction == 1 }
 }

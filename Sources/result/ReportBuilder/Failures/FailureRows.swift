@@ -55,7 +55,11 @@ package struct FailureRows {
       let (effects, losses) = (effects(of: key, outcomes), losses(by: key, outcomes))
       if losses.isEmpty, effects.isEmpty || key.kind == .power { return nil }
       let shown = losses.isEmpty ? toleratedLosses(by: key, outcomes) : losses
-      return (key, effects.isEmpty ? ["no outage"] : effects, shown, outcomes)
+      let isAssumed = outcomes.contains {
+        $0.operation.stores.contains { $0.assumesCopies && $0.copies ?? 1 > 1 }
+      }
+      let unaffected = isAssumed ? "no outage, with the assumed replication factor" : "no outage"
+      return (key, effects.isEmpty ? [unaffected] : effects, shown, outcomes)
     }
     let outcomes = outcomes.filter { isFull || !isTrueOfAnySystem($0.key) }
     var all = outcomes.compactMap(located)
@@ -221,7 +225,15 @@ package struct FailureRows {
     let worst = own.max {
       ($0.outcome.state, $0.outcome.pauseSeconds) < ($1.outcome.state, $1.outcome.pauseSeconds)
     }
-    return worst.flatMap { interruption($0.outcome, until: $0.recovery, by: key) }
+    guard let worst, let text = interruption(worst.outcome, until: worst.recovery, by: key) else {
+      return nil
+    }
+    // A new system rejects the reads that exceed their bound, unless they must continue.
+    let required = worst.operation.plan.requirements
+    let isBounded =
+      graph.description.isNew && required.staleness != nil
+      && required.onPartition?.value != .continue
+    return isBounded && text.hasSuffix("stale reads") ? text + " up to their bound" : text
   }
 
   private func requirements(challengedBy key: FailureKey, _ outcomes: Outcomes) -> [[String]] {

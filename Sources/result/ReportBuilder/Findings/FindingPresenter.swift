@@ -176,7 +176,7 @@ package final class FindingPresenter: Sendable {
       let steps = Phrasing.steps(plan?.steps(affecting: first) ?? [])
       let text =
         first.choice == nil
-        ? "This finding is gone after the changes of \(steps)."
+        ? "This finding is gone after the whole plan, which changes its subject in \(steps)."
         : "If you make the changes of \(steps), you need none of these options."
       changes = [.init(action: .init(instruction: text))]
     }

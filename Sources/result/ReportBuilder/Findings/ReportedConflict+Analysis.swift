@@ -95,7 +95,8 @@ extension ReportedConflict {
   private static func justification(_ reason: String?) -> String? {
     reason.map { reason in
       switch RequirementChoice.Reason(rawValue: reason) {
-      case .keepsRequirements: "The first option keeps every requirement."
+      case .keepsRequirements:
+        "The first option changes no requirement, but check its cost against them."
       case .onlyOption: "dsdesign knows no other option."
       case nil where Priority(rawValue: reason) != nil:
         "The recommendation follows your `priorities` (\(reason))."

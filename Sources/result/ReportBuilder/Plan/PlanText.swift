@@ -206,6 +206,10 @@ package struct PlanText {
       }
       return open.compactMap(\.finding) + others
     }
+    let undecidedLayouts = report.analysis.findings.filter { finding in
+      finding.choice?.store != nil
+        && !options.contains { $0.finding.fingerprint == finding.fingerprint }
+    }
     let lost = lostWithNewStores
     let outcomes = byPath(report.analysis).mapValues { stated in
       if let moved = lost.first(where: { $0.path == stated.path }) {
@@ -218,6 +222,12 @@ package struct PlanText {
         return steps(of: causes(after)).isEmpty
           ? after.status.label
           : "needs your input\(steps(of: causes(stated) + causes(after)))"
+      }
+      // A layout that the user has yet to choose is in no patch, and can add a round trip.
+      if stated.kind == .latency, stated.conclusion.holds,
+        case let open = steps(of: undecidedLayouts), !open.isEmpty
+      {
+        return "depends on your choice\(open)"
       }
       let needsChoice = unconditional[stated.path]?.conclusion.holds != true
       let result =

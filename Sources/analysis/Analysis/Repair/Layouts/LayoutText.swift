@@ -142,6 +142,7 @@ extension LayoutSearch {
   func cost(of change: LayoutChange) -> String? {
     let costs = [
       change.layout.shape.has(.remoteCommit) && unique(change.places.map(\.region)).count > 1
+        && product.family != .cache
         ? "remote-commit" : nil,
       change.places.count > store.nodes.nodes.count ? "standby" : nil,
     ].map { $0.flatMap { knowledge.costOfFix([$0]) } }

@@ -356,7 +356,11 @@ extension RequirementCheck {
         caveat: ratio <= Self.downtimeError ? .rough : nil)
     }
     guard own >= target else {
-      return .notShown("the estimate of \(attained) is too close to the target to decide")
+      let assumption =
+        unrated.isEmpty
+        ? "" : "; an assumed availability of \(unrated.labels) lowers it to \(attained)"
+      let shown = unrated.isEmpty ? attained : "\(NumberText.percent(own)) for its own parts"
+      return .notShown("the estimate of \(shown) is too close to the target to decide\(assumption)")
         .with(
           basis: .estimate)
     }
@@ -417,7 +421,22 @@ extension RequirementCheck {
     }) {
       return Conclusion(exceeding: relay).with(caveat: .overloaded)
     }
+    // A month's downtime of a callee can come in one piece.
+    let unreliable = opaqueCallees(of: node).filter {
+      (1 - ($0.value.availability?.value.fraction ?? 1)) * 30 * 86400 > limit
+    }
+    let outage =
+      unreliable.isEmpty
+      ? nil
+      : "no outage of \(unreliable.labels) lasts longer than \(Unit.seconds.text(rounded(max(0, limit - known), .down)))"
     if let budget, budget.demand.high > limit {
+      // The builders of a new system choose the number of its workers.
+      if graph.description.isNew, known < limit,
+        budget.demand.guesses.contains(where: { $0.path.hasSuffix(".concurrency") })
+      {
+        return .metIf(
+          "enough workers run to keep up with the peak" + (outage.map { ", and \($0)" } ?? ""))
+      }
       return .notShown(
         "it depends on missing or incomplete values for \(codes(unique(budget.demand.guesses.map(\.path))) ?? "the capacity of its workers")"
       )
@@ -442,6 +461,7 @@ extension RequirementCheck {
         breakEven: limit - known,
         remedy: "set its `duration` and `rate`")
     }
+    if let outage { return .metIf(outage).with(ratio: known / limit, basis: .estimate) }
     return .met("queueing and processing take an estimated \(Unit.seconds.text(known))").with(
       ratio: known / limit, basis: .estimate)
   }

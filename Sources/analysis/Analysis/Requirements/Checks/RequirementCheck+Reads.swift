@@ -205,6 +205,12 @@ extension RequirementCheck {
       model.family == .session
       ? "Store the source's version in \(item.label) (`guard: version`), and make the read wait for it (`session_by: position`). Alternatively, read the source."
       : "Read the source of \(item.label), or update both in one transaction."
+    // The client's earlier writes went to other items of the same local store.
+    if model.family == .session, item.home?.value.per != nil, !earlier.isEmpty,
+      earlier.flatMap(\.writes).allSatisfy({ $0 !== item && $0.home === item.home })
+    {
+      return nil
+    }
     if item.age.isDeferred {
       let bypasses =
         session == .leader

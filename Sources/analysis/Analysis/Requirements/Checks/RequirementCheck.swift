@@ -131,7 +131,7 @@ final class RequirementCheck: Sendable {
         node.plan.requirements.onPartition?.value == .refuse
           ? rejection(by: node) : continuation(of: node)
       case .survive: survival(of: node)
-      case .recoveryTime: recoveryTime(of: node)
+      case .recoveryTime: recoveryTime(of: node).map { excludingBackgroundWork($0, of: node) }
       case .tolerateFaults: faultTolerance(of: node)
       case .byzantine: byzantineTolerance(of: node)
       case .latency: latency(of: node)
@@ -197,6 +197,22 @@ final class RequirementCheck: Sendable {
     // `availability` still applies to it.
     let isUptime = kind == .recoveryTime || kind == .availability && !node.hasShortDeadline
     return isUptime && !node.isRequest && hasRequests ? .inferred : .stated(shared.path)
+  }
+
+  /// Says so if a system-wide RTO that holds leaves out the background work.
+  private func excludingBackgroundWork(_ conclusion: Conclusion, of node: OperationNode)
+    -> Conclusion
+  {
+    guard conclusion.status == .met, node.isRequest,
+      node.value.requirements?.value.recoveryTime == nil, hasBackgroundWork
+    else { return conclusion }
+    var conclusion = conclusion
+    conclusion.reason += " (background work is not counted)"
+    return conclusion
+  }
+
+  private var hasBackgroundWork: Bool {
+    !graph.description.isNew && graph.operations.contains { !$0.isRequest }
   }
 
   // MARK: Shared evidence
