@@ -92,7 +92,9 @@
       title: No key
       summary: The spec does not say whether clients repeat the request.
       supported:
-        - if: operation.can_be_called && known(operation.update) && operation.update in ['append', 'insert', 'increment', 'decrement']
+        - if:
+            - operation.can_be_called && known(operation.update) && operation.update in ['append', 'insert', 'increment', 'decrement']
+            - "!system.operations.exists(o, operation.name in o.invokes)"
           strength: weak
           why: A repeat would add a second row or amount.
       confirm: ["A repeat of $subject may take effect twice. If that matters, set `repeated_by_users: true` on it."]
@@ -105,7 +107,10 @@
     period-key:
       title: Idempotent job
       summary: Each run's effects are keyed by its period.
-      supported: [{if: known(operation.every) && !operation.is_large_batch, strength: strong, why: A scheduler can start a run twice.}]
+      supported:
+        - if: known(operation.every) && !operation.is_large_batch && !(known(operation.update) && operation.update == 'delete')
+          strength: strong
+          why: A scheduler can start a run twice.
       edits: {idempotency_key: period}
       build:
         - checklist: message-duplicated

@@ -192,6 +192,10 @@
         - checklist: data-loss
           if: syncs
           say: An unsent change exists only where it was made, and is lost if that device or site is lost.
+        - if: syncs
+          say: >-
+            A restore of the server sets its numbers back. Keep an epoch that each restore changes, and have each location then
+            send and download everything again.
 
 - topic: copies-of-services
   for: operation
@@ -518,6 +522,10 @@
             and no database. Keep the log for the whole retention, read by offset, and reject duplicates by each producer's
             sequence number.
       caveats:
+        - if: regional
+          say: >-
+            An event is in only one region until $loader has stored it and the store has replicated it. The loss of that region
+            loses both lags together, so alert on their sum.
         - checklist: message-duplicated
           if: approximate
           say: A sender's retry can store an event of $subject twice. Set `exactly_once` if that matters.

@@ -104,6 +104,62 @@
         - >-
           Must $subject be on disk? It may lose recent writes and fits in memory, so a few in-memory nodes in each region that
           exchange their updates would cost far less than this design. dsdesign does not design that exchange.
+- topic: untyped-merges
+  for: data
+  stage: safeguards
+  when:
+    - known(data.conflict) && data.conflict == 'merge' && !known(data.type) && !data.only_appended
+    - "!(known(data.class) && data.class == 'collaborative-document') && data.stores.exists(s, known(s.multi_writer) && s.multi_writer)"
+  asks: How are concurrent values of {data.name} merged?
+  options:
+    siblings:
+      title: Version vectors and siblings
+      summary: The store keeps concurrent values, and a reader merges them.
+      build:
+        - >-
+          Give each value a version vector, and keep concurrent values side by side. A reader merges them, and writes the
+          result with both vectors. Turn off the store's default of last write wins.
+- topic: replicated-deletes
+  for: operation
+  stage: safeguards
+  when:
+    - known(operation.update) && operation.update == 'delete' && operation.can_be_called
+    - operation.written_stores.exists(s, known(s.multi_writer) && s.multi_writer && !known(s.per))
+  asks: What keeps a replica from bringing back a row that {operation.name} deleted?
+  options:
+    kept-tombstones:
+      title: Tombstones
+      summary: A delete is a write that replicates like any other.
+      build:
+        - >-
+          Write each delete as a tombstone. Keep it for longer than any replica can be away, and repair all replicas within
+          that time, or a returning one restores the row.
+- topic: large-offline-copies
+  for: data
+  stage: safeguards
+  when:
+    - data.total_size > 20000000000.0
+    - >-
+      system.data.exists(c, data.name in c.derived_from && c.readers.exists(o, o.can_be_called) &&
+      c.stores.all(s, known(s.per) && topology.regions.exists(r, r.name in s.regions && known(r.kind) && r.kind == 'device')))
+  asks: Which rows of {data.name} does a device keep?
+  options:
+    partial-copy:
+      title: A partial copy
+      summary: A device keeps only the rows that its user needs.
+      build: ["All of it does not fit on a device. Choose the rows that each user needs, and download them ahead of time; no others are available offline."]
+- topic: bulk-deletes
+  for: operation
+  stage: safeguards
+  when:
+    - known(operation.every) && known(operation.update) && operation.update == 'delete'
+    - operation.writes.exists(d, d.is_log && !d.is_blob && d.total_size >= 100000000000.0)
+  asks: How does {operation.name} delete so many rows?
+  options:
+    dropped-partitions:
+      title: Dropped partitions
+      summary: The job drops whole partitions instead of deleting rows.
+      build: ["If it deletes by age, partition the data by time, and drop whole partitions. The sizes do not cover deleting each row."]
 - topic: counted-downloads
   for: operation
   stage: safeguards

@@ -54,8 +54,9 @@
         - $callee is `optional`, so $subject does not wait for it.
         - &if-it-changes
           if: unsure
-          say: This assumes that a call to $unsure changes something.
-          detail: "If it only reads, set `read_only: true` on that service."
+          say: >-
+            This assumes that a call to $unsure changes something. If it only reads, set `read_only: true` on that service: a
+            timeout and retries are then enough.
       build:
         - >-
           In the transaction of its writes, insert a row into $table for each call, with its parameters. Derive the row's
@@ -735,8 +736,8 @@
       build:
         - if: replaces
           say: >-
-            A retry can arrive after a newer webhook. Store the version or time that $sender gives each change, and apply only a
-            higher one. Have every other writer of that row test it too.
+            A retry can arrive after a newer webhook. If one carries a row's new state, store the version or time that $sender
+            gives it, and apply only a higher one, in every writer. If it carries an amount, apply each once, in any order.
         - {if: [replaces, asks], say: "If it gives none, fetch the current state from $sender, one fetch at a time for each row."}
         - if: transitions
           say: >-

@@ -251,7 +251,8 @@
             each consumer.
         - if: quick
           say: >-
-            Have $quick lock the oldest rows that no one else holds, and delete each in the transaction that handles it.
+            Have $quick lock the oldest rows that no one else holds, and delete each once it is handled: in the same
+            transaction, unless its writes go to another shard.
         - if: ordered
           say: >-
             $ordered must take a row only if no earlier row with the same key is pending, so a failed event pauses its key.
@@ -325,10 +326,10 @@
     may_be_cached: >-
       may_lag && !has_session && (known(operation.requirements.staleness) ? operation.requirements.staleness >= duration('2s') :
       known(operation.requirements.consistency) && operation.requirements.consistency == 'eventual')
-    # More reads than this would need dozens of replicas.
-    outgrows_replicas: may_be_cached && operation.peak_rate > 200000.0
     is_far: size(operation.client_regions) > 1 || size(operation.far_from_leader) > 0
     is_remote: is_far && operation.read_stores.exists(s, s.region_count > 1)
+    # More reads than this would need many replicas in each region.
+    outgrows_replicas: "may_be_cached && operation.peak_rate > (is_remote ? 200000.0 : 60000.0)"
     is_long_query: >-
       operation.can_be_called && !operation.is_write && operation.queries.exists(q, q.kind == 'aggregate') &&
       known(operation.duration) && operation.duration.exists(p, operation.duration[p] >= duration('10s'))
@@ -422,7 +423,7 @@
             Forward a request that writes to $primary as a whole. It then pays the round trip of $trip once, and not for
             each statement.
         - if: readers
-          say: Send these reads to $readers, so that they cannot slow the primary. If no replica answers, read from the primary.
+          say: Send these reads to $readers, so that they cannot slow the primary. If no replica answers, let the primary take only what it can bear.
         - {if: session, say: $session}
         - if: monotonic
           say: >-
@@ -592,8 +593,8 @@
           say: Shard $sequenced by the key whose order is required, so that one shard numbers its rows and serves them in order.
         - if: synced
           say: >-
-            Each shard numbers its own changes to $synced, so a device needs a cursor for each shard that it follows. Make the
-            owner of the rows the shard key, so that it follows one.
+            Each shard orders only its own changes to $synced, so a device needs a cursor for each shard that it follows. Use the
+            account or document that it follows as the shard key, so that related changes stay in one order.
         - if: unique
           say: A unique index covers one shard, so the shard key of $unique must be its unique value, or a part of it.
         - if: crossing

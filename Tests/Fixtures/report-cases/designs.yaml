@@ -394,7 +394,7 @@ a webhook that takes from an amount has no version:
     services: {grid: {external: true}}
     data: {capacity: {class: inventory, invariants: [non-negative]}}
     operations: {activate: {called_by: [grid], rate: 2/s, reads: [capacity], writes: [capacity]}}
-  omits: [apply only a higher one]
+  omits: [A retry can arrive after a newer webhook]
 
 the headline says that a call may only read:
   spec: |
@@ -501,3 +501,106 @@ objects stay in two regions for a reader of its own writes:
       open: {from: [de], rate: 1/s, writes: [files, cases]}
       read: {from: [de], rate: 3/s, reads: [cases, files], requirements: {consistency: read-your-writes}}
   omits: [found no design]
+
+a loader has no requirement of its own, and leaves time for a lag:
+  spec: |
+    requirements: {on_partition: continue, survive: region}
+    topology: {regions: {us: {zones: [a, b, c]}, eu: {zones: [a, b, c]}}, links: [{between: [us, eu], rtt: 80ms}]}
+    data: {comments: {class: messages, size: 8TB}}
+    operations:
+      comment: {from: [us, eu], rate: 12k/s, writes: {comments: {update: append}}, requirements: {data_loss: 10s}}
+      follow: {from: [us, eu], rate: 250k/s, reads: [comments], requirements: {staleness: 2s}}
+  says: [alert on their sum]
+  omits: [found no design, less than 1 ms]
+
+a merge without a type has siblings, and a delete a tombstone:
+  spec: |
+    requirements: {on_partition: continue}
+    data: {entries: {class: other, conflict: merge}}
+    operations: {put: {rate: 600/s, writes: [entries]}, remove: {rate: 20/s, writes: {entries: {update: delete}}}}
+  says: [keep concurrent values side by side, Write each delete as a tombstone]
+
+a webhook's amounts are applied in any order:
+  spec: |
+    requirements: {availability: 99.99%, recovery_time: 10s}
+    services: {exchange: {external: true, idempotency_keys: true}}
+    data: {orders: {class: order}, cash: {class: money}}
+    operations:
+      place: {rate: 15/s, writes: [orders], calls: [exchange]}
+      fill: {called_by: [exchange], rate: 25/s, reads: [orders, cash], writes: [orders, cash]}
+  says: ["apply each once, in any order", an assumed availability of `exchange`]
+
+a scheduled call may only read, and has an occurrence:
+  spec: |
+    services: {feeds: {external: true}}
+    data: {articles: {class: content}}
+    operations: {fetch: {every: 5m, calls: [feeds], writes: {articles: {update: upsert}}}}
+  says: [a timeout and retries are then enough, the number of rejections so far]
+
+a primary near its limit says so, and hot reads are cached:
+  spec: |
+    data: {votes: {class: other}, scores: {class: other, size: 5GB}}
+    operations:
+      vote: {rate: 9k/s, writes: {votes: {update: insert}}}
+      hot: {rate: 70k/s, reads: [scores], requirements: {staleness: 1m}}
+  says: [choose a shard key now, Cache for `hot`]
+
+old rows are dropped by partition:
+  spec: |
+    data: {lines: {class: telemetry, type: log, size: 25TB}}
+    operations: {ship: {rate: 800/s, writes: [lines]}, expire: {every: 1d, writes: {lines: {update: delete}}}}
+  says: [drop whole partitions]
+  omits: [with each row that it changes]
+
+reads of uploaded data lag:
+  spec: |
+    topology: {regions: {eu: {zones: [a, b, c]}, cave: {kind: site}}}
+    data: {readings: {class: telemetry, type: log}}
+    operations:
+      measure: {from: [cave], rate: 30/s, writes: [readings], requirements: {on_partition: continue}}
+      chart: {from: [eu], rate: 2/s, reads: [readings], requirements: {staleness: 5m}}
+  omits: [It reads current data]
+
+a repeated action has one key:
+  spec: |
+    services: {cards: {external: true, idempotency_keys: true}}
+    data: {moves: {class: order}}
+    operations: {accept: {rate: 1/s, repeated_by_users: true, writes: [moves], calls: [cards]}}
+  says: [when a user repeats the action]
+
+a device reads its own writes, and holds only some rows:
+  spec: |
+    topology: {regions: {eu: {zones: [a, b, c]}, tablet: {kind: device}}}
+    data: {parts: {class: content, size: 300GB}, marks: {class: content, type: set, conflict: merge}}
+    operations:
+      publish: {from: [eu], rate: 20/h, writes: [parts]}
+      mark: {from: [tablet], rate: 15/s, writes: [marks], requirements: {on_partition: continue}}
+      turn: {from: [tablet], rate: 100/s, reads: [parts, marks], requirements: {on_partition: continue, consistency: read-your-writes}}
+  says: [does not fit on a device, Keep an epoch]
+  omits: [found no design]
+
+a deadline depends on the outages of its callee:
+  spec: |
+    services: {menus: {external: true, idempotency_keys: true, availability: 99%, latency: {p99: 3s}}}
+    data: {dishes: {class: content}}
+    operations:
+      edit: {rate: 2/s, writes: [dishes], publishes: [Changed]}
+      push: {consumes: [Changed], calls: [menus], requirements: {deadline: 10m}}
+  says: [no outage of `menus` lasts longer]
+
+a generated callee is not asked about repeats:
+  spec: |
+    services: {lessons: {}, accounts: {}}
+    data: {slots: {class: booking, owner: lessons}, credits: {class: money, owner: accounts}}
+    operations: {book: {service: lessons, rate: 1/s, writes: {slots: {}, credits: {update: decrement}}}}
+  omits: [a repeat of `book-accounts`]
+
+a complete local copy has no misses, and a bound in a partition:
+  spec: |
+    topology: {regions: {us: {zones: [a, b, c]}, eu: {zones: [a, b, c]}}, links: [{between: [us, eu], rtt: 90ms}]}
+    data: {jobs: {class: content, size: 100MB}}
+    operations:
+      post: {from: [us], rate: 1/s, writes: [jobs], publishes: [Posted]}
+      tell: {consumes: [Posted]}
+      browse: {from: [us, eu], rate: 9k/s, reads: [jobs], requirements: {staleness: 5m}}
+  omits: [on a miss, "AP: uses only process memory"]

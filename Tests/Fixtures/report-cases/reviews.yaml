@@ -156,7 +156,7 @@ an ignored call loses no data:
         idempotent: false
         requirements: {exactly_once: true}
         steps: [{do: record, writes: [deposits]}, {do: notify, calls: mail, on_error: ignore}]
-  omits: ["breaks it: swallowed error"]
+  omits: ["break it: swallowed error", "breaks it: swallowed error"]
 
 stated quorums are raised:
   spec: |
@@ -198,9 +198,9 @@ a redelivery repeats a call that takes no key:
 no outbox row joins a conditional write that the operation needs:
   spec: |
     stores: {ring: {product: cassandra, replicas: [eu/a, eu/b, eu/c]}, bus: {product: sqs}}
-    data: {credit: {store: ring, class: money}}
+    data: {credit: {store: ring, class: money, conflict: last-writer-wins}}
     operations:
-      add: {reads: [credit], writes: [credit], guard: none, publishes: {Added: {to: bus, via: dual-write}}}
+      add: {retries: 3, idempotent: false, reads: [credit], writes: [credit], guard: none, publishes: {Added: {to: bus, via: dual-write}}}
       fee: {consumes: {Added: bus}, idempotent: true}
   omits: ["via: outbox}"]
 
@@ -217,3 +217,34 @@ an eventual read of a managed table waits for no failover:
     data: {guides: {store: table, class: content}}
     operations: {edit: {writes: [guides]}, read: {reads: [guides], requirements: {consistency: eventual}}}
   omits: [eventually consistent | waits for failover]
+
+an RTO of the system says that it omits background work:
+  spec: |
+    requirements: {recovery_time: 5m}
+    services: {worker: {instances: 1, runs_in: [eu/a]}}
+    stores: {db: {product: rds, replicas: [eu/a, eu/b], settings: {multi_az: true}}, jobs: {product: sqs, replicas: [eu]}}
+    data: {cars: {store: db}}
+    operations: {book: {writes: [cars], publishes: {Booked: jobs}}, send: {service: worker, consumes: {Booked: jobs}}}
+  says: [background work is not counted]
+
+an event after a call is not moved into the commit before it:
+  spec: |
+    services: {machines: {external: true, idempotency_keys: true}}
+    stores: {db: {product: postgresql}, jobs: {product: sqs}}
+    data: {credit: {store: db, class: money}}
+    operations:
+      wash:
+        steps: [{do: debit, writes: {credit: {update: decrement}}}, {do: start, calls: machines}]
+        publishes: {Washed: {to: jobs, via: dual-write}}
+      accrue: {consumes: {Washed: jobs}, idempotent: true}
+  omits: ["(model checked).** Publish"]
+
+a latency after an undecided layout is open:
+  spec: |
+    requirements: {survive: region, data_loss: none}
+    topology: {regions: {eu: {zones: [a, b, c]}, ap: {zones: [a, b, c]}}, links: [{between: [eu, ap], rtt: 170ms}]}
+    stores: {ring: {product: cassandra, replicas: [eu/a, eu/b, eu/c, ap/a, ap/b, ap/c], settings: {write_consistency: LOCAL_QUORUM}}}
+    data: {visits: {store: ring}}
+    operations: {admit: {from: [eu, ap], writes: [visits], requirements: {latency: {p99: 100ms}}}}
+  says: [depends on your choice]
+  omits: [keeps every requirement]

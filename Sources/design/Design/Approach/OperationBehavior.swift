@@ -67,7 +67,12 @@ package struct OperationBehavior: Sendable {
     _ node: OperationNode, _ model: String?, _ effect: PartitionEffect, _ numbers: OperationNumbers
   ) -> (stance: Stance?, behavior: String)? {
     if node.isOffline { return (.available, "works offline") }
-    if node.isInProcess { return (.available, "uses only process memory") }
+    if node.isInProcess {
+      let isBounded =
+        node.stalenessBound != nil && node.plan.requirements.onPartition?.value != .continue
+      return isBounded
+        ? (nil, "serves its copy until that is too old") : (.available, "uses only process memory")
+    }
     let mustContinue = node.plan.requirements.onPartition?.value == .continue
     if model == nil, mustContinue, effect.state == .goesOn {
       return (.available, "stays available")

@@ -33,18 +33,23 @@ enum LogFirst {
     ])
     let loader = sketch.addWorker(
       "load-\(items[0].name)", beside: name, ["consumes": [event: [:]], "rate": .rate(rate)])
-    let size = min(batch.size, whole(rate * batch.wait))
+    // The wait for a batch takes at most a tenth of the tightest staleness bound.
+    let bound = items.flatMap(\.readers).compactMap(\.stalenessBound).min() ?? .infinity
+    let wait = max(0.1, min(batch.wait, bound / 10))
+    let size = min(batch.size, whole(rate * wait))
     sketch.operations[loader]["update"] = "append"
     sketch.operations[loader].fill([
       "writes": .map(items.map { .init($0.name, [:]) }),
-      "batch": ["size": .number(size), "wait": .time(batch.wait)], "guard": "single-writer",
+      "batch": ["size": .number(size), "wait": .time(wait)], "guard": "single-writer",
       "idempotency_key": isExact ? dedup : ["name": "log-position"],
     ])
     sketch.fill("consumes", event, of: loader, ["batch": .number(size)])
     let window = operation.value.key?.value.window?.value.inSeconds
     return [
       "items": codes(items.map(\.name)), "loader": code(loader), "rate": rateText(rate),
-      "size": countText(Double(size)), "wait": timeText(batch.wait),
+      "size": countText(Double(size)), "wait": timeText(wait),
+      "regional": workload.input.entries(of: operation).count > 1
+        && operation.plan.requirements.survive?.value == .region ? "" : nil,
       "key": key.map(code),
       "logs": codes(
         items.filter { $0.isLog && !$0.isOf(.analytics, .telemetry) && !$0.readers.isEmpty }.map(

@@ -51,7 +51,8 @@ enum OfflineWork {
       $0.value.from.values.contains { regions.contains($0.region) }
     }
     if operation.hasSession, operation.writes.isEmpty,
-      own.flatMap(\.value.from.values).contains(where: { !regions.contains($0.region) })
+      own.count < unique(operation.reads.flatMap(\.writers)).count && !own.isEmpty
+        || own.flatMap(\.value.from.values).contains(where: { !regions.contains($0.region) })
     {
       value.fill(["follows": .texts(own.map(\.name))])
     }

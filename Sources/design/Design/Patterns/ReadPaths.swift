@@ -340,8 +340,8 @@ enum ReadPaths {
     // The lag of a derived item uses up a part of the bound, and so does a failover that delays a poll.
     let age = DataAge.oldest(items.map(\.age))
     let spare = (bounds.min() ?? 60) - age.waits.seconds
-    let ttl = max(1, min(longestTTL, spare / (age.isDeferred || invalidation == "stream" ? 4 : 2)))
-      .rounded(.down)
+    let share = min(longestTTL, spare / (age.isDeferred || invalidation == "stream" ? 4 : 2))
+    let ttl = share < 1 ? max(0.1, rounded(share, .down)) : share.rounded(.down)
     sketch.stores[cache].fill([
       "cache": [
         "ttl": .time(ttl), "invalidation": invalidation, "coalesces_misses": "true",

@@ -195,12 +195,14 @@ struct OutlineParameters {
   private var trigger: Figures {
     let identity =
       switch operation.plan.trigger {
+      case .request where operation.value.repeatedByUsers?.value == true:
+        "a key that stays the same when a user repeats the action, such as the ID of what it concerns"
       case .request: "the client's request ID"
       case .webhook: "the sender's event ID"
       case .message: "the event's ID"
       case .poll: "the polled row's ID and, if one row can cause several calls, the occurrence"
       case .schedule:
-        "the record that the call is for and its due date, so that every run gets the same ID"
+        "the record that the call is for and its occurrence, such as a due date or the number of rejections so far"
       }
     let senders = operation.value.calledBy.values.compactMap { graph.service($0.text) }
     let canAsk = senders.allSatisfy { $0.value.statusLookup?.value == true }

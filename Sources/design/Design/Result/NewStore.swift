@@ -229,6 +229,15 @@ extension TargetDesign.NewStore {
         "A failover can lose updates of \(items) whose events were already acknowledged. After each failover, replay the recent events or rebuild the data from its source."
       )
     }
+    if placement.hasSinglePrimary, profile.shards < 2,
+      let limit = placement.archetype.envelope[.writes],
+      case let writes = profile.load[.writes] ?? 0,
+      (0.75 * limit...limit).contains(writes / Double(profile.deployments))
+    {
+      notes.append(
+        "That is close to the \(rateText(limit)) transactions that one primary is planned for. Load-test it, and choose a shard key now."
+      )
+    }
     if let usual = profile.usualShards {
       notes.append(
         "Between peaks, it needs only \(English.count(usual, placement.term("shard") ?? "shard")). Add the others on a schedule, early enough for the data to spread."
@@ -265,7 +274,9 @@ extension TargetDesign.NewStore {
       details.append(English.count(profile.shards, placement.term("shard") ?? "shard"))
     }
     if regions.count > 1, !placement.writesEverywhere, !layout.hasValidators {
-      details.append("writing in \(code(regions[0]))")
+      details.append(
+        "writing in \(code(regions[0]))\(layout.id == "remote-replicas" ? ", and copied asynchronously from there" : "")"
+      )
     }
     if let witness = placement.witness {
       details.append("with a witness in \(code(witness.provider ?? witness.region))")

@@ -33,6 +33,7 @@ final class Builder: Sendable {
       let isValid = self.workload(of: next) != nil
       sketch = isValid ? next : run(stage, on: sketch, workload, validates: true)
     }
+    sketch.releaseWorkers(from: input.spec)
     if sketch.obstacles.isEmpty, let facts = workload(of: sketch)?.facts {
       sketch.tree.declare(Outline.needed(in: facts, knowledge: input.knowledge))
     }
@@ -132,6 +133,21 @@ final class Builder: Sendable {
 }
 
 extension Sketch {
+  /// Removes the `on_partition: refuse` that an added worker got, if its stores take writes on both sides anyway.
+  fileprivate mutating func releaseWorkers(from spec: SystemDescription) {
+    for name in operations.names
+    where spec.operations[name] == nil
+      && operations[name]["requirements", "on_partition"] == "refuse"
+    {
+      let homes = (operations[name]["writes"]?.keys ?? []).map {
+        data[$0]["store"] ?? data[$0]["stores"]?.items.first
+      }
+      guard !homes.isEmpty, homes.allSatisfy({ placement(of: $0?.text)?.merges == true }) else {
+        continue
+      }
+      operations[name]["requirements", "on_partition"] = nil
+    }
+  }
   /// Adds an option's YAML keys to the spec entry at `path`, unless the entry already has the first
   /// of those keys. Returns whether anything changed.
   fileprivate mutating func fill(_ edits: YAMLValue, at path: [String]) -> Bool {

@@ -42,13 +42,14 @@ struct Sharding {
       sketch.placement(of: store.name)?.archetype.kind != .device
     else { return nil }
     let split = Set(sketch.choices.filter { HotKeys.splitOptions.contains($0.id) }.map(\.subject))
-    assignKeys(split: split, workload)
     synced = items.filter { item in
-      workload.graph.data.contains {
-        $0.value.derivedFrom.values.contains(item.name)
-          && $0.home?.allRegions.contains(where: workload.input.offline.contains) == true
-      }
+      item.value.key == nil
+        && workload.graph.data.contains {
+          $0.value.derivedFrom.values.contains(item.name)
+            && $0.home?.allRegions.contains(where: workload.input.offline.contains) == true
+        }
     }
+    assignKeys(split: split, workload)
     let loads = capacity.usagesOfShard(keyedBy: { [keys] in keys[$0.name] }).filter {
       Self.measures.contains($0.measure)
     }.map { usage in
@@ -75,9 +76,13 @@ struct Sharding {
       if field != nil { listed.append(item) }
       if isSequenced { sequenced.append(item) }
       keys[item.name] =
-        item.value.key?.value ?? field ?? (isSequenced ? "entity-id" : "\(item.name)-id")
+        item.value.key?.value ?? field
+        ?? (isSequenced
+          ? "entity-id" : synced.contains(identical: item) ? "owner-id" : "\(item.name)-id")
     }
-    let open = items.filter { $0.value.key == nil && !(listed + sequenced).contains(identical: $0) }
+    let open = items.filter {
+      $0.value.key == nil && !(listed + sequenced + synced).contains(identical: $0)
+    }
     let movable = items.filter {
       split.contains($0.name)
         || open.contains(identical: $0) && $0.invariants.isEmpty && $0.onlyAccumulates
@@ -110,7 +115,8 @@ struct Sharding {
       ])
     }
     let unkeyed = items.filter {
-      $0.value.key == nil && !(companions + listed + joined + sequenced).contains(identical: $0)
+      $0.value.key == nil
+        && !(companions + listed + joined + sequenced + synced).contains(identical: $0)
     }
     let keyed = items.filter { !companions.contains(identical: $0) }.groups { keys[$0.name] }
     let own: Figures = [
