@@ -992,9 +992,12 @@
     - store.flush != 'each-write'
     - store.loses_acknowledged != 'process-crash'
     - store.must_keep_writes
-  message: >-
-    {store.name} keeps a single copy and does not flush each write to disk immediately, so a power failure or
-    operating system crash can lose writes from {names(store.durable_writers)}.
+  message:
+    - say: >-
+        {store.name} keeps a single copy and does not flush each write to disk immediately, so a power failure or
+        operating system crash can lose writes from {names(store.durable_writers)}.
+    - if: "'acks' in store.settings && store.settings['acks'] in ['0', '1']"
+      also: With more replicas, `acks={store.settings['acks']}` would still lose writes in a failover.
   why:
     - say: With a single copy, only data on disk survives a crash, and the acknowledgment does not wait for the disk.
     - if: store.flush == 'none'
@@ -1004,6 +1007,12 @@
       say: >-
         Keep three replicas of each item in {store.name}, and require two of them to acknowledge each write.
       edit:
+        - if:
+            - "'replication.factor' in store.settings && 'unclean.leader.election.enable' in store.settings && store.nodes > 2"
+            - store.settings['unclean.leader.election.enable'] == 'true'
+          say: >-
+            .settings.replication.factor: 3; .settings.min.insync.replicas: 2; .settings.acks: all;
+            .settings.unclean.leader.election.enable: false
         - if: "'replication.factor' in store.settings && 'min.insync.replicas' in store.settings && store.nodes > 2"
           say: ".settings.replication.factor: 3; .settings.min.insync.replicas: 2; .settings.acks: all"
       decision: which three nodes of {store.name} hold each item

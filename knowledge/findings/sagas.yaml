@@ -268,7 +268,8 @@
   instead: >-
     Give {names(lasting_steps.map(s, s.name))} a compensation that cannot fail (`undo`), or have {pick(lasting_steps,
     'it', 'them')} make only a reservation. Persist the progress of {operation.name} so that a worker can resume after a
-    crash. Compensate only after a rejection, never when the outcome is unknown.
+    crash. Compensate only after a rejection, never when the outcome is unknown. If the earlier change must stand, as a
+    cancellation must, record the rejected step as owed, and retry or escalate it instead.
   decision: which action reverts {names(lasting_steps.map(s, s.name))}
   record:
     - if: operation.requirements.atomicity == 'all-or-nothing'

@@ -237,7 +237,7 @@ an event after a call is not moved into the commit before it:
         steps: [{do: debit, writes: {credit: {update: decrement}}}, {do: start, calls: machines}]
         publishes: {Washed: {to: jobs, via: dual-write}}
       accrue: {consumes: {Washed: jobs}, idempotent: true}
-  omits: ["(model checked).** Publish"]
+  says: [The event follows a call]
 
 a latency after an undecided layout is open:
   spec: |
@@ -248,3 +248,29 @@ a latency after an undecided layout is open:
     operations: {admit: {from: [eu, ap], writes: [visits], requirements: {latency: {p99: 100ms}}}}
   says: [depends on your choice]
   omits: [keeps every requirement]
+
+a broker's settings are fixed before its product is replaced:
+  spec: |
+    requirements: {data_loss: none}
+    stores: {bus: {product: kafka, replicas: [eu/a, eu/b, eu/c], settings: {acks: 1, min.insync.replicas: 1, unclean.leader.election.enable: true}}}
+    operations: {sign: {publishes: {Signed: bus}}, page: {consumes: {Signed: bus}, idempotent: true}}
+  says: [would still lose writes in a failover, "unclean.leader.election.enable: false"]
+  omits: [Pulsar]
+
+a zone is survived in one region:
+  spec: |
+    requirements: {survive: zone}
+    topology: {regions: {main: {zones: [a, b, c]}, dr: {zones: [a]}}}
+    stores: {db: {product: rds, replicas: [main/a, main/b], settings: {multi_az: true}}}
+    data: {drafts: {store: db}}
+    operations: {edit: {writes: [drafts]}, sign: {writes: [drafts], requirements: {survive: region}}}
+  omits: ["For `edit`, `db` has a finding", "`survive: zone` | **not met**"]
+
+a job's row locks are short:
+  spec: |
+    stores: {db: {product: postgresql}}
+    data: {kegs: {store: db, class: inventory}}
+    operations:
+      tap: {rate: 3/s, writes: {kegs: {update: decrement}}}
+      rebalance: {every: 1m, duration: 90s, reads: [kegs], writes: [kegs], guard: none}
+  says: [Commit a few rows at a time]

@@ -80,12 +80,15 @@ struct ThreatIndex: Sendable {
   }
 
   /// Whether a finding is relevant to a result. Stale reads and lost updates do not violate
-  /// eventual consistency; only unresolved conflicts do. A failed call that is ignored loses no stored data.
+  /// eventual consistency; only unresolved conflicts do. A failed call that is ignored loses no stored data, and one region is enough to survive a zone.
   private func isRelevant(_ finding: Finding, to result: RequirementResult) -> Bool {
     if result.kind == .dataLoss, finding.rule.id == "error-swallowed",
       graph.operation(finding.subject.name)?.ignoresOnlyCalls == true
     {
       return false
+    }
+    if result.kind == .survive, finding.rule.id == "one-region-while-a-region-must-be-survived" {
+      return graph.operation(result.subject.name)?.plan.requirements.survive?.value == .region
     }
     return result.kind != .consistency || !result.isStated
       || finding.rule.category == "conflict-unresolved"

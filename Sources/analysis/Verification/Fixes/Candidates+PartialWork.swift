@@ -72,7 +72,7 @@ extension Candidates {
             [design.declaration(of: .outbox(operation: operation, publication: position))]
               + (design.operations[operation].publishes[position].when == nil
                 ? [] : [design.edit(operation: operation, publication: position, "when", to: nil)])
-          }, isPatch: !isDecidedLater && !followsCall)
+          }, isPatch: !isDecidedLater)
       ]
     }
   }

@@ -131,7 +131,9 @@ extension Candidates {
         Candidate(
           summary: checksOtherRows
             ? "Have \(actor) lock its \(data) row with `SELECT ... FOR UPDATE` before it reads anything else."
-            : "Lock the rows that \(actor) reads with `SELECT ... FOR UPDATE`." + caveat,
+            : "Lock the rows that \(actor) reads with `SELECT ... FOR UPDATE`." + caveat
+              + (design.operations[operation].isPeriodic
+                ? " Commit a few rows at a time, or other writers wait for the whole run." : ""),
           edits: [guardEdit(operation, action, .rowLock)]),
         at: callsOut ? candidates.count : lockPosition)
     }

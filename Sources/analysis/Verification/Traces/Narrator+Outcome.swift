@@ -356,7 +356,7 @@ extension Narrator {
         "\(failed)\(place) times out \(cause.timeout == .unsent ? "without" : "after") taking effect"
     case .failed:
       return
-        "\(failed)\(place) fails\(witness.retryReturnsEarly && witness.effects.applied.contains { $0.service != nil && effect($0) == failed } ? " and is repeated" : "")"
+        "\(failed)\(place) fails\(witness.effects.applied.contains { $0.service != nil && effect($0) == failed } ? " and is repeated" : "")"
     case .rejected: return "\(failed)\(place) fails\(operation.ignoresErrors ? "" : " permanently")"
     case .lostResponse:
       return operation.trigger == .message

@@ -84,6 +84,11 @@ extension DataAge.Lag {
     self.init(subject: "the flush of \(store.label)", regions: [])
   }
 
+  /// A device or site can be lost with what it has flushed, so only the upload bounds its loss.
+  package init(uploadFrom store: StoreNode) {
+    self.init(subject: "the upload from \(store.label), including any time offline,", regions: [])
+  }
+
   package init(replicasOf store: StoreNode) {
     self.init(subject: "a replica of \(store.label)", regions: store.allRegions, store: store.name)
   }

@@ -27,7 +27,11 @@ extension FailureRows {
         cache.product.flatMap { analysis.knowledge.archetypes.archetype(of: $0.id) }?.kind == .cdn
       return ReportedFailure(
         failure: "\(MarkdownText.code(cache.name)) is down",
-        effect: names(cache.readers.map(\.name))
+        effect: names(
+          cache.readers.filter {
+            $0.plan.reads.contains { $0.cache.value === cache }
+              || cache.data.allSatisfy(\.isOnlyCached)
+          }.map(\.name))
           + (isCDN
             ? ": fails, unless clients can use a second CDN"
             : ": every read goes to the source, so shed the load that it is not sized for"))

@@ -228,6 +228,13 @@ package struct FailureRows {
     guard let worst, let text = interruption(worst.outcome, until: worst.recovery, by: key) else {
       return nil
     }
+    if worst.outcome.state == .pauses, key.kind == .zone, worst.operation.plan.needsLock,
+      let lease = worst.operation.claims.first,
+      lease.time.value.inSeconds > worst.outcome.pauseSeconds
+    {
+      return text
+        + ", or up to \(timeText(lease.time.value.inSeconds)) if its lease holder was there"
+    }
     // A new system rejects the reads that exceed their bound, unless they must continue.
     let required = worst.operation.plan.requirements
     let isBounded =

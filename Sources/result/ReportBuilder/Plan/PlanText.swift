@@ -206,10 +206,17 @@ package struct PlanText {
       }
       return open.compactMap(\.finding) + others
     }
-    let undecidedLayouts = report.analysis.findings.filter { finding in
-      finding.choice?.store != nil
-        && !options.contains { $0.finding.fingerprint == finding.fingerprint }
-    }
+    let undecidedLayouts =
+      report.analysis.findings.filter { finding in
+        finding.choice?.store != nil
+          && !options.contains { $0.finding.fingerprint == finding.fingerprint }
+      }
+      + plan.result.findings.filter {
+        [.consistency, .dataLoss].contains($0.broken)
+          && $0.subject.names(of: "stores").contains {
+            report.analysis.facts.graph.store($0)?.allRegions.count ?? 0 > 1
+          }
+      }
     let lost = lostWithNewStores
     let outcomes = byPath(report.analysis).mapValues { stated in
       if let moved = lost.first(where: { $0.path == stated.path }) {

@@ -197,7 +197,11 @@ extension RequirementCheck {
           usual: assumed[.lagTail], breakEven: bound, remedy: "send each message to two regions"
         ).with(caveat: .unenforcedLag)
       }
-      let lag = isUnflushed ? DataAge.Lag(flushOf: store) : DataAge.Lag(replicasOf: store)
+      let isOnDevice =
+        store.value.per != nil && store.allRegions.contains(where: graph.devices.contains)
+      let lag: DataAge.Lag =
+        isOnDevice
+        ? .init(uploadFrom: store) : isUnflushed ? .init(flushOf: store) : .init(replicasOf: store)
       var conclusion = condition(
         on: [lag], within: bound, outlasting: level == .region, remedy: remedy)
       conclusion.causes = [store.name]

@@ -253,7 +253,8 @@ extension RequirementCheck {
     return worst(
       [.met("other nodes of \(parts.labels) serve immediately")],
       path(of: node).flatMap(\.claims).map {
-        downtime([$0], "the successor of a failed worker waits for up to", within: limit)
+        // The successor also needs time to start, so the wait must be shorter than the limit.
+        downtime([$0], "the successor of a failed worker waits for up to", within: limit.nextDown)
       },
       parts.compactMap { $0 as? ServiceNode }.map { takeover(by: $0, within: limit, level) },
       stopped, blocking,
