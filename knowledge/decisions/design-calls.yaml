@@ -115,8 +115,8 @@
       build:
         - checklist: message-duplicated
           say: >-
-            Store the scheduled time of the run with each row that it changes, in that row's transaction, and skip a row that
-            already has it. A second run then only finishes the first.
+            Store the scheduled time of the run with each row that it changes or adds, in the same transaction, under a unique key of
+            the record and that time. A second run then writes no record twice.
     chunk-key:
       title: Idempotent chunks
       summary: Each chunk's effects are keyed by its run and its position.

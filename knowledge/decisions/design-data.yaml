@@ -156,7 +156,8 @@
           if: syncs
           say: >-
             Commit each change with a numbered entry in a local outbox, and keep that until it is acknowledged. The
-            receiver applies the entries in sequence, and stores the number in the same transaction.
+            receiver applies the entries in sequence, and stores the number in the same transaction. In a store without transactions,
+            key each row by its origin and number instead.
           detail: >-
             Each device or site has one outbox and one counter, and sends its entries in batches, tagged with their
             origin. If the receiver rejects an entry, it still advances the number and notifies the sender, so that
@@ -1009,6 +1010,8 @@
         - >-
           If a run replaces most of $copies, write a new version, and switch the readers to it once it is complete. Keep the
           previous version, so that a failed run changes nothing.
+        - if: others
+          say: $others keeps writing during a run, so note its position at the start, and replay its changes before the switch.
       caveats:
         - if: rate
           say: A full rebuild of $copies writes $rate, which the sizes do not include. Set `rows` on that write.

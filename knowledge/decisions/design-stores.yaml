@@ -82,6 +82,7 @@
             !(kind in ['analytics', 'telemetry']) ||
             data.writers.exists(o, o.can_be_called && known(o.update) && o.update in ['increment', 'decrement', 'overwrite'])
           why: A column store does not update single rows well.
+        - {if: "data.writers.exists(o, size(o.publishes) > 0)", why: A column store has no outbox or change stream for the writer's events.}
       supported:
         - {if: "true", strength: weak, why: The data is scanned.}
         - if: >-
@@ -282,7 +283,8 @@
         - if: concurrent
           say: >-
             A log has offsets, and no deadline for each event. Have $concurrent handle the events of different keys concurrently,
-            commit only an offset below which all are done, and move an event that must wait to a retry topic.
+            commit only an offset below which all are done, and move an event that must wait to a retry topic, together with
+            the later events of its key.
         - if: long
           say: >-
             Set the visibility timeout or acknowledgment deadline for $long to $visibility, and keep extending it while the
@@ -415,7 +417,7 @@
           detail: If the local replica does not respond, as after the loss of its zone, read from $primary.
         - if: [regions, bound]
           say: >-
-            Reject the reads of a replica that lags by more than $bound. A longer partition or outage of $primary then stops
+            Reject the reads of a replica that lags by more than $bound. A longer partition from $primary then stops
             them, which the availability estimate omits; to serve older data instead, set `on_partition: continue`.
           detail: A replica that is cut off keeps aging.
         - if: [trip, movable]
@@ -466,6 +468,7 @@
             marker that has its version, so that a slower fill cannot put the old value back.
         - if: [invalidated, bound]
           say: Alert if that feed lags by half of the $bound bound. A TTL of $ttl limits the damage of a missed change.
+        - {if: updaters, say: "$updaters must read from the store, because a write that is based on a cached value loses updates."}
         - if: near
           say: In $near, serve a miss from the local replica, with a read that may be stale.
         - checklist: [all-restart, metastable-failure, thundering-herd, overload]
@@ -548,7 +551,7 @@
           say: Load each object into the edges when it is published, because a miss would exceed the latency target.
         - {if: objects, say: "Put a version into each key, so that an object never changes. Sign the URLs of private objects."}
         - if: deleted
-          say: Purge an object from the CDN when you delete it, or it stays readable until its TTL of $ttl ends.
+          say: Purge an object from the CDN once it is deleted in every region, or it stays readable until its TTL of $ttl ends.
         - if: bandwidth
           say: The peak is $bandwidth. At a hit ratio of $ratio, $misses reach the origin.
       confirm:

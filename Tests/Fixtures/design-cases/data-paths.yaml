@@ -54,7 +54,7 @@ a small data set in every server:
       set: {writes: [flags], rate: 1/min}
       test: {reads: [flags], rate: 200k/s, requirements: {staleness: 10s}}
   uses: [local-copy@test]
-  target: {stores: {cache: absent, local-copy: {product: in-process, cache: {ttl: 5s, invalidation: stream}}}}
+  target: {stores: {cache: absent, local-copy: {product: in-process, cache: {ttl: 2s, invalidation: stream}}}}
   broken: [{set: {operations.test.reads_from: leader}}]
 
 increments whose loss is tolerated:

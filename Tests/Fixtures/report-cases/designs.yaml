@@ -40,7 +40,7 @@ a failed event is not overtaken if order is required:
     operations:
       change: {rate: 5k/s, writes: [book], publishes: [Changed]}
       feed: {consumes: [Changed], requirements: {ordering: per-key}}
-  says: [with all later events of its key]
+  says: [with all later events of its key, One relay at a time]
   omits: [to a dead-letter queue]
 
 a log has no visibility timeout:
@@ -604,3 +604,63 @@ a complete local copy has no misses, and a bound in a partition:
       tell: {consumes: [Posted]}
       browse: {from: [us, eu], rate: 9k/s, reads: [jobs], requirements: {staleness: 5m}}
   omits: [on a miss, "AP: uses only process memory"]
+
+a lease as long as the RTO misses it, and a row that another operation creates is updated by a condition:
+  spec: |
+    requirements: {survive: zone, recovery_time: 10s}
+    data: {runs: {class: other, invariants: [unique]}}
+    coordination: {owner: {purpose: leader-election, lease: 10s}}
+    operations:
+      start: {rate: 10/s, writes: [runs]}
+      advance: {rate: 80/s, holds: owner, reads: [runs], writes: [runs]}
+  says: ["`recovery_time: 10s` | **not met**"]
+  omits: ["`advance` | database constraint"]
+
+a device's loss is bounded by its upload:
+  spec: |
+    topology: {regions: {eu: {zones: [a, b, c]}, reader: {kind: device}}}
+    data: {position: {class: other, conflict: last-writer-wins}}
+    operations: {turn: {from: [reader], rate: 30/s, writes: [position], requirements: {on_partition: continue, data_loss: 1m}}}
+  says: [including any time offline]
+
+an update bypasses the cache, and a rebuild replays it:
+  spec: |
+    data: {events: {class: other, type: log}, features: {class: other, items: 50M, derived_from: events}}
+    operations:
+      act: {rate: 100/s, writes: [events], publishes: [Acted]}
+      refresh: {consumes: [Acted], reads: [features], writes: [features]}
+      recompute: {every: 1d, duration: 3h, reads: [events], writes: [features]}
+      lookup: {rate: 200k/s, reads: [features], requirements: {staleness: 2m}}
+  says: [must read from the store, replay its changes before the switch]
+
+a job's new rows have a unique key:
+  spec: |
+    data: {tips: {class: money}, shares: {class: money}}
+    operations: {split: {every: 7d, reads: [tips], writes: {shares: {update: insert}}}}
+  says: [under a unique key of the record and that time]
+
+events do not come from a column store:
+  spec: |
+    data: {samples: {class: telemetry, size: 4TB}}
+    operations:
+      sample: {rate: 500/s, writes: [samples], publishes: [Sampled]}
+      evaluate: {consumes: [Sampled]}
+  omits: [by CDC, change stream]
+
+a witness stores the log:
+  spec: |
+    requirements: {survive: region, data_loss: none, recovery_time: 1m}
+    topology: {regions: {dub: {zones: [a, b, c]}, sin: {zones: [a, b, c]}}, links: [{between: [dub, sin], rtt: 170ms}]}
+    data: {holds: {class: booking}}
+    operations: {hold: {rate: 1/s, writes: [holds]}}
+  omits: [without data]
+
+a zone can take the holder of a long lease:
+  spec: |
+    requirements: {survive: zone}
+    data: {chunks: {class: other}}
+    coordination: {primary: {purpose: mutual-exclusion, lease: 60s}}
+    operations:
+      create: {rate: 80/s, writes: [chunks], requirements: {recovery_time: 10s}}
+      mutate: {rate: 80/s, holds: primary, writes: [chunks]}
+  says: [if its lease holder was there]

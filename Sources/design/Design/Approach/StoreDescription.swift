@@ -121,7 +121,7 @@ struct StoreDescription {
     let witness =
       witnesses.isEmpty
       ? ""
-      : ", and \(witnesses.count > 1 ? "witnesses" : "a witness") without data \(location(witnesses))"
+      : ", and \(witnesses.count > 1 ? "witnesses" : "a witness") \(store.product == nil && scheme.isConsensus ? "that stores only the log" : "without data") \(location(witnesses))"
     if let protocolName {
       let noun =
         scheme.tolerance == .byzantine ? "validator" : witnesses.isEmpty ? "voter" : "replica"
@@ -207,7 +207,9 @@ struct StoreDescription {
 
   /// The time that each commit waits for another region, if the leader's region cannot acknowledge it.
   private var trip: String? {
+    // A witness that the design added can be nearer than the regions whose distance is known.
     guard store.waitsForAnotherRegion,
+      store.product != nil || !scheme.isConsensus || witnesses.isEmpty,
       let time = LatencyFloor(graph: analysis.facts.graph).commit(store), time > .zero
     else { return nil }
     return "Each write waits at least \(latencyText(time.inSeconds)) for another region."

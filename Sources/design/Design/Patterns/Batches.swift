@@ -15,8 +15,10 @@ enum Batches {
       !writes.isEmpty
     else { return nil }
     let rate = writes.reduce(0) { $0 + Double($1.item.value.items?.value ?? 0) } / seconds
+    let others = unique(writes.flatMap(\.item.writers)).filter { $0 !== job }
     return [
-      "copies": writes.map(\.item).labels, "rate": rate >= chunk ? rateText(rounded(rate)) : nil,
+      "others": codes(others.map(\.name)), "copies": writes.map(\.item).labels,
+      "rate": rate >= chunk ? rateText(rounded(rate)) : nil,
     ]
   }
 

@@ -186,7 +186,7 @@ enum ReadPaths {
       "monotonic": operation.needsOnlyMonotonicReads ? "" : nil,
       "inputs": operation.writes.isEmpty
         ? nil : operation.reads.filter { stores.map(\.name).contains($0.home?.name) }.labels,
-      "readers": remote.isEmpty ? (count == 1 ? "a read replica" : "\(count) read replicas") : nil,
+      "readers": remote.isEmpty ? (count == 1 ? "a replica" : "\(count) replicas") : nil,
       "session": operation.hasSession && !operation.needsOnlyMonotonicReads && lags
         ? first.term("session")
           ?? "After a client has written, send its reads to \(code(first.regions[0])) until the replicas have caught up."
@@ -217,10 +217,14 @@ enum ReadPaths {
     let isTight = bound ?? .infinity < tightBound
     let ttl = readThrough(cache, items, in: operation, invalidation: "ttl", &sketch, workload)
     if isTight { sketch.stores[cache]["cache", "invalidation"] = "stream" }
+    let updaters = unique(
+      items.flatMap { item in item.writers.filter { $0.reads.contains(identical: item) } })
+    for updater in updaters { sketch.operations[updater.name].fill(["reads_from": "leader"]) }
     let near = stores.flatMap { $0.placement.regions.dropFirst() }.filter(clients.contains)
     let sparse = items.filter { Double($0.value.items?.value ?? 0) > 10 * rate * ttl }
     return [
-      "near": codes(unique(near)), isTight ? "invalidated" : "expiring": "",
+      "updaters": codes(updaters.map(\.name)), "near": codes(unique(near)),
+      isTight ? "invalidated" : "expiring": "",
       "bound": bound.map(timeText),
       "items": codes(items.map(\.name)), "cache": code(cache), "ttl": timeText(ttl),
       "rate": rateText(rate), "sparse": codes(sparse.map(\.name)),

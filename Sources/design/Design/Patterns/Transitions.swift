@@ -106,7 +106,9 @@ enum Transitions {
       stated?.reads.contains(identical: item) == true && stated?.appends(to: item) == false
         && (item.invariants.contains(.exactlyOne)
           || item.isOf(.inventory) && item.invariants.contains(.unique)
-          || item.writers.contains { $0.appends(to: item) })
+          || item.writers.contains {
+            $0.appends(to: item) || $0.name != name && !$0.reads.contains(identical: item)
+          })
     }
     return isUpdate == true ? nil : unguarded(name, &sketch, workload)
   }

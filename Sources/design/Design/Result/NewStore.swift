@@ -97,7 +97,7 @@ extension TargetDesign.NewStore {
     var planned = profile.load
     // Report rows written, which users expect, because the write count treats a batch as one.
     planned[.writes] = max(planned[.writes] ?? 0, planned[.rowsWritten] ?? 0)
-    if store.isCache { planned[.size] = nil }
+    if store.isCache { (planned[.size], planned[.writes]) = (nil, nil) }
     let isShared = placement.layout.has(.separate) && profile.deployments > 1
     if kind == .device { planned = [:] }
     let guessed = store.data.filter { input.guessesSize(of: $0.name, in: candidate.sketch) }

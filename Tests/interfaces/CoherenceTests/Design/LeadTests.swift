@@ -100,7 +100,7 @@ struct LeadTests {
       data: {x: {store: db}}
       operations: {get: {reads: [x], calls: [tips], requirements: {availability: 99.9%}}}
       """)
-    expect(text, has: "**Recommended:** Continue without `tips`", "keeps every requirement")
+    expect(text, has: "**Recommended:** Continue without `tips`", "changes no requirement")
   }
 
   @Test(arguments: [
