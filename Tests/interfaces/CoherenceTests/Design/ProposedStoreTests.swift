@@ -39,12 +39,12 @@ struct ProposedStoreTests {
     #expect(report.contains("waits for the standby") && report.contains("(2 nodes)"))
   }
 
-  @Test func `a witness holds no data, and the leader stays with the clients`() throws {
+  @Test func `a witness holds only the log, and the leader stays with the clients`() throws {
     let report = try proposal(
       on: spec(
         "survive: region, data_loss: none, recovery_time: 5s",
         regions: "north: [a], south: [a]", put: "from: [north, south]"))
-    #expect(report.contains("a witness without data in `third`"))
+    #expect(report.contains("a witness that stores only the log in `third`"))
     #expect(report.contains("writing in `north`") && report.contains("meets every requirement"))
   }
 
