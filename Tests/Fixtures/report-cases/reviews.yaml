@@ -197,10 +197,11 @@ a redelivery repeats a call that takes no key:
 
 no outbox row joins a conditional write that the operation needs:
   spec: |
-    stores: {ring: {product: cassandra, replicas: [eu/a, eu/b, eu/c]}, bus: {product: sqs}}
-    data: {credit: {store: ring, class: money, conflict: last-writer-wins}}
+    topology: {regions: {eu: {zones: [a, b, c]}, us: {zones: [a, b, c]}}, links: [{between: [eu, us], rtt: 70ms}]}
+    stores: {ring: {product: cassandra, replicas: [eu/a, eu/b, eu/c, us/a, us/b, us/c]}, bus: {product: sqs}}
+    data: {credit: {store: ring, class: money, invariants: [non-negative]}}
     operations:
-      add: {retries: 3, idempotent: false, reads: [credit], writes: [credit], guard: none, publishes: {Added: {to: bus, via: dual-write}}}
+      add: {from: [eu, us], requirements: {on_partition: continue}, reads: [credit], writes: [credit], guard: none, publishes: {Added: {to: bus, via: dual-write}}}
       fee: {consumes: {Added: bus}, idempotent: true}
   omits: ["via: outbox}"]
 
@@ -261,9 +262,13 @@ a zone is survived in one region:
   spec: |
     requirements: {survive: zone}
     topology: {regions: {main: {zones: [a, b, c]}, dr: {zones: [a]}}}
-    stores: {db: {product: rds, replicas: [main/a, main/b], settings: {multi_az: true}}}
+    stores:
+      db: {product: postgresql, replicas: [main/a, main/b, main/c], failover: {mode: automatic, fencing: stonith}, settings: {synchronous_standby_names: "ANY 1 (*)"}}
     data: {drafts: {store: db}}
-    operations: {edit: {writes: [drafts]}, sign: {writes: [drafts], requirements: {survive: region}}}
+    services: {app: {instances: 3, runs_in: [main/a, main/b, main/c]}}
+    operations:
+      edit: {service: app, writes: [drafts]}
+      sign: {service: app, writes: [drafts], requirements: {survive: region, data_loss: none, recovery_time: 1h}}
   omits: ["For `edit`, `db` has a finding", "`survive: zone` | **not met**"]
 
 a job's row locks are short:
