@@ -176,7 +176,7 @@ causes:
             Before the call, claim the {unit} with a conditional write that only one attempt can win, such as a move to a
             state `sending`, and commit. Call {service.name} only if that write matched. Release the claim only after a
             definite rejection. If the outcome is unknown, never call again: alert, and reconcile it with {service.name}.
-            A crash after the call leaves the claim open, so have a job finish or report it, and let no later run act on that row
+            A crash after the call leaves the claim open, so have a job finish or report it. Later runs must skip that row
             until then.
           cost: A call with an unknown outcome waits for a person.
           ask: &lookup

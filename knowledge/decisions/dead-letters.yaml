@@ -57,7 +57,7 @@ options:
       - {checklist: poison-message, if: unordered, say: "Move an event that keeps failing to a dead-letter queue, and raise an alert."}
       - checklist: poison-message
         if: ordered
-        say: If an event keeps failing, park it with all later events of its key, so that none overtakes it, and raise an alert.
+        say: If an event keeps failing, park it with all later events of its key, so that they stay in order, and raise an alert.
     summary: A failing message is logged, counted and skipped.
     excluded:
       - if:

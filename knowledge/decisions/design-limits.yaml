@@ -88,7 +88,7 @@
       build:
         - >-
           An object exists before the row that refers to it. Mark an unreferenced object first, and delete it only if it is
-          still unreferenced after the longest upload, such as a week later. Let no new row refer to a marked object.
+          still unreferenced after the longest upload, such as a week later. Reject new references to a marked object.
 - topic: busy-state-on-disk
   for: data
   stage: safeguards

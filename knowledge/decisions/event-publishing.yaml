@@ -156,7 +156,7 @@ options:
     phrase: a transactional outbox
     alternative: &dual-write ["Publishing after the commit is simpler, but a crash between the two loses the event."]
     edits: {publishes: {"*": {via: outbox}}}
-    build: [{checklist: message-lost, say: "Insert the event into an outbox table in the same transaction. One relay at a time publishes each key's events, in order."}]
+    build: [{checklist: message-lost, say: "Insert the event into an outbox table in the same transaction. A relay locks a key while it publishes that key's events in order."}]
     evidence: dual-write-crash
     summary: >-
       The event is written as a row in the same transaction as the change. A relay reads the rows and publishes them.
@@ -242,7 +242,7 @@ options:
     phrase: a transactional outbox
     alternative: *dual-write
     edits: {publishes: {"*": {via: outbox}}}
-    build: [{checklist: message-lost, say: "Insert the event into an outbox table in the same transaction. One relay at a time publishes each key's events, in order."}]
+    build: [{checklist: message-lost, say: "Insert the event into an outbox table in the same transaction. A relay locks a key while it publishes that key's events in order."}]
     summary: >-
       The event is written as a row in the same transaction as the change. A connector tails the store's log and
       publishes the rows.

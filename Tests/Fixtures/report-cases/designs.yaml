@@ -34,13 +34,13 @@ rows that change every second are locked:
   says: [Lock the rows, set `hottest_key`]
   omits: [retry on a conflict]
 
-a failed event is not overtaken if order is required:
+a failed event keeps its place if order is required:
   spec: |
     data: {book: {class: other}}
     operations:
       change: {rate: 5k/s, writes: [book], publishes: [Changed]}
       feed: {consumes: [Changed], requirements: {ordering: per-key}}
-  says: [with all later events of its key, One relay at a time]
+  says: [with all later events of its key, A relay locks a key]
   omits: [to a dead-letter queue]
 
 a log has no visibility timeout:

@@ -66,7 +66,7 @@ an open claim blocks later runs:
         idempotent: false
         steps: [{do: find, reads: [balances]}, {do: charge, calls: cards}, {do: credit, writes: {balances: {update: increment}}}]
         requirements: {exactly_once: true}
-  says: [let no later run act on that row]
+  says: [Later runs must skip that row]
 
 a job's key names the record:
   spec: |
