@@ -114,7 +114,7 @@ pitfalls:
       the file and restarting can lose the data.
     sources: [{cite: redis-pers}]
   - when:
-      - store.role != 'cache'
+      - store.role != 'cache' && store.product != 'valkey'
       - store.settings['service'] == 'elasticache'
     say: >-
       ElastiCache has no append-only file, and promotes a replica only with AutomaticFailoverEnabled, which is off by
@@ -574,7 +574,7 @@ profiles:
     why: A replica is promoted only after the master has been unresponsive for this long.
     sources: [{cite: redis-sent}, {cite: redis-clus}]
   - when:
-      - store.nodes > 1 && store.failover.mode == 'automatic'
+      - store.nodes > 1 && store.failover.mode == 'automatic' && store.product != 'valkey'
       - store.settings['service'] == 'memorystore' && store.settings['cluster-enabled'] == 'no'
     set: {failover_time: 30s}
     why: A Memorystore failover takes 30 seconds on average.

@@ -150,8 +150,19 @@ import Testing
     #expect(store.limit(.batchSize, for: analysis.graph.operations[0])?.worst == 20)
   }
 
+  @Test func `a fork inherits settings, but is not covered by the name of its origin`() throws {
+    let fork = try #require(Self.knowledge.product(named: "valkey"))
+    let hosted = try #require(Self.knowledge.product(named: "sidekiq"))
+    #expect(fork.setting(named: "appendfsync") != nil)
+    #expect(fork.isRecommended && fork.supportSchedules.count == 1)
+    #expect(!Self.knowledge.name("redis", covers: fork, engine: nil))
+    #expect(Self.knowledge.name("redis", covers: hosted, engine: nil))
+  }
+
   @Test(arguments: [
     ("base: nothing", "unknown product 'nothing'"), ("base: own", "form a cycle"),
+    ("extends: nothing", "unknown product 'nothing'"), ("extends: own", "form a cycle"),
+    ("base: plain\nextends: plain", "has both 'base' and 'extends'"),
     ("base: plain\ndefaults: {color: red}", "inherits no setting 'color'"),
     ("base: plain\nversions: newest", "is not a version scheme"),
     ("base: plain\nlimits: {storage: [{value: big, note: n, sources: []}]}", "not a valid value"),

@@ -4,7 +4,7 @@ import YAMLDocument
 extension EntryReader {
   func productLinks(_ fields: EntryFields) -> ProductLinks {
     ProductLinks(
-      base: identifier(fields["base"]),
+      base: identifier(fields["base"]), extended: identifier(fields["extends"]),
       engines: texts(fields["engines"], "engines").compactMap(identifier),
       variants: entries(fields["variants"], "variants").map { id, _, settings in
         (id, texts(settings, "settings").compactMap { text($0, "a name") })

@@ -13,10 +13,10 @@ extension EntryReader {
         "reports", "base", "defaults", "drop", "engines", "variants", "aliases", "versions",
         "recommend", "limits", "pooler", "platform", "interface", "traits", "snippets",
         "regions", "needs", "latency", "capabilities", "hazards", "harmless", "harmless_sources",
-        "inherits", "protocols",
+        "inherits", "protocols", "extends",
       ],
       required: ["product", "name", "kind", "family", "managed"]
-        + (node["base"] == nil ? ["profiles"] : []))
+        + ((node["base"] ?? node["extends"]) == nil ? ["profiles"] : []))
     guard let id = identifier(fields["product"]), let name = text(fields["name"], "name"),
       let kind = text(fields["kind"], "kind"),
       let family = word(fields["family"], "family", as: ProductFamily.self),

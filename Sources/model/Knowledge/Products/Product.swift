@@ -21,7 +21,7 @@ public final class Product: Sendable {
   /// The product's names, normalized for comparison.
   let keys: [String]
   /// The product that this one inherits from and overrides.
-  package let base: Product?
+  let parent: Product?
   package let engines: [Product]
   private let known: Once<Details>
 
@@ -54,13 +54,13 @@ public final class Product: Sendable {
     self.location = location
     self.links = links
     keys = ([id, name] + otherNames).map(Self.key)
-    base = nil
+    parent = nil
     engines = []
     known = details
   }
 
-  /// A copy of the product that inherits from its base.
-  init(_ own: Product, base: Product?, engines: [Product]) {
+  /// A copy of the product that inherits from its parent.
+  init(_ own: Product, parent: Product?, engines: [Product]) {
     id = own.id
     name = own.name
     otherNames = own.otherNames
@@ -70,10 +70,10 @@ public final class Product: Sendable {
     location = own.location
     links = own.links
     keys = own.keys
-    self.base = base
-    self.engines = engines + (base?.engines ?? [])
+    self.parent = parent
+    self.engines = engines + (parent?.engines ?? [])
     known = Once {
-      let parts = base.map { own.parts.inheriting(from: $0.parts) } ?? own.parts
+      let parts = parent.map { own.parts.inheriting(from: $0.parts) } ?? own.parts
       return Details(
         parts.engineSettings.isEmpty ? parts : engines.reduce(parts) { $0.running($1.parts) })
     }

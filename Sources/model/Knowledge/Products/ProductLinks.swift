@@ -4,6 +4,9 @@ import Diagnostics
 struct ProductLinks: Sendable {
   /// The ID of the product that this one inherits from and overrides.
   var base: String?
+  /// The ID of the product that this one is a fork of. It inherits as from a base, but is not a
+  /// deployment of that product, so a constraint on that product does not cover it.
+  var extended: String?
   /// The IDs of the database engines that the product runs. A spec for this product can also
   /// specify any setting of those engines that does not affect the analysis.
   var engines: [String] = []
@@ -16,6 +19,9 @@ struct ProductLinks: Sendable {
   /// The ID of the product whose wire protocol and query language this one implements.
   var interface: String?
   var traits: [ProductTrait] = []
+
+  /// The ID of the product whose entries this one inherits.
+  var parent: String? { base ?? extended }
 }
 
 /// Alternative names for a product. An alias can imply settings or have its own version numbering.
@@ -52,7 +58,7 @@ extension Product {
   /// - Returns: The product itself if it is resolved already. A missing or circular base is
   ///   skipped; `linkProblems` reports it.
   func linked(by find: (String) -> Product?, visited: [String] = []) -> Product {
-    guard base == nil, engines.isEmpty, links.base != nil || !links.engines.isEmpty else {
+    guard parent == nil, engines.isEmpty, links.parent != nil || !links.engines.isEmpty else {
       return self
     }
     func resolve(_ other: String) -> Product? {
@@ -60,19 +66,24 @@ extension Product {
         ? nil : find(other)?.linked(by: find, visited: visited + [id])
     }
     return Product(
-      self, base: links.base.flatMap(resolve), engines: links.engines.compactMap(resolve))
+      self, parent: links.parent.flatMap(resolve), engines: links.engines.compactMap(resolve))
   }
 
   /// Returns the errors in a resolved product's references to other products.
   func linkProblems(_ find: (String) -> Product?) -> [Diagnostic] {
     var problems =
-      ([links.base, links.interface].compactMap(\.self) + links.engines + links.variants.map(\.id))
+      ([links.parent, links.interface].compactMap(\.self) + links.engines + links.variants.map(\.id))
       .filter { find($0) == nil }.map { "unknown product '\($0)'" }
-    if lineage.contains(where: { $0.base == nil && $0.links.base.flatMap(find) != nil }) {
+    if links.base != nil, links.extended != nil {
+      problems.append("'\(id)' has both 'base' and 'extends'")
+    }
+    if sequence(first: self, next: \.parent).contains(where: {
+      $0.parent == nil && $0.links.parent.flatMap(find) != nil
+    }) {
       problems.append("the base products of '\(id)' form a cycle")
     }
     if problems.isEmpty {
-      let inherited = base?.settings.map { $0.names[0] } ?? []
+      let inherited = parent?.settings.map { $0.names[0] } ?? []
       problems += (parts.defaults.map(\.setting) + parts.dropped.settings)
         .filter { !inherited.contains($0) }.map { "'\(id)' inherits no setting '\($0)'" }
       let used =
@@ -82,6 +93,9 @@ extension Product {
     }
     return problems.map { Diagnostic(.error, $0, at: location) }
   }
+
+  /// The product that this one is a deployment or a distribution of.
+  package var base: Product? { links.base == nil ? nil : parent }
 
   /// The product, followed by its chain of base products.
   package var lineage: [Product] { [self] + (base?.lineage ?? []) }
