@@ -25,6 +25,15 @@ package struct DeclaredOutline: Sendable {
   }
 }
 
+extension KnowledgeBase {
+  /// Whether any of the named outlines provides a requirement.
+  func isProvided(_ kind: RequirementKind, byOutlines names: [String]) -> Bool {
+    topics.lazy.filter { $0.use?.stage == .outlines }.flatMap(\.options).contains {
+      names.contains($0.id) && $0.recipe.provides.contains(kind.rawValue)
+    }
+  }
+}
+
 /// The outlines of a spec. Each replaces the findings that its protocol addresses, and turns the
 /// results that depend on the protocol into "to implement".
 ///

@@ -46,9 +46,9 @@ extension RequirementCheck {
   private func history(of store: StoreNode, for writer: OperationNode, acceptsLoss: Bool) -> History
   {
     if let split = store.unfencedFailover { return .broken(split) }
-    // This outline has the writer store each object in two regions.
+    // The writer's outline stores each object in a second region.
     if store.role == .blob, graph.description.isNew,
-      writer.value.outline.values.contains("two-region-upload")
+      knowledge.isProvided(.dataLoss, byOutlines: writer.value.outline.values)
     {
       return .kept
     }
