@@ -225,9 +225,16 @@ package struct FailureRows {
     let worst = own.max {
       ($0.outcome.state, $0.outcome.pauseSeconds) < ($1.outcome.state, $1.outcome.pauseSeconds)
     }
-    guard let worst, let text = interruption(worst.outcome, until: worst.recovery, by: key) else {
-      return nil
-    }
+    guard let worst else { return nil }
+    // A new system rejects the reads that exceed their bound, unless they must continue.
+    let required = worst.operation.plan.requirements
+    let isBounded =
+      graph.description.isNew && required.staleness != nil
+      && required.onPartition?.value != .continue
+    let staleReads = isBounded ? "stale reads up to their bound" : "stale reads"
+    guard
+      let text = interruption(worst.outcome, until: worst.recovery, by: key, staleReads: staleReads)
+    else { return nil }
     if worst.outcome.state == .pauses, key.kind == .zone, worst.operation.plan.needsLock,
       let lease = worst.operation.claims.first,
       lease.time.value.inSeconds > worst.outcome.pauseSeconds
@@ -235,12 +242,7 @@ package struct FailureRows {
       return text
         + ", or up to \(timeText(lease.time.value.inSeconds)) if its lease holder was there"
     }
-    // A new system rejects the reads that exceed their bound, unless they must continue.
-    let required = worst.operation.plan.requirements
-    let isBounded =
-      graph.description.isNew && required.staleness != nil
-      && required.onPartition?.value != .continue
-    return isBounded && text.hasSuffix("stale reads") ? text + " up to their bound" : text
+    return text
   }
 
   private func requirements(challengedBy key: FailureKey, _ outcomes: Outcomes) -> [[String]] {
@@ -279,20 +281,19 @@ package struct FailureRows {
 
   /// Describes how a failure disrupts an operation; `nil` if the operation is unaffected.
   private func interruption(
-    _ outcome: FailureOutcome, until recovery: FailureEffects.Recovery?, by key: FailureKey
-  )
-    -> String?
-  {
+    _ outcome: FailureOutcome, until recovery: FailureEffects.Recovery?, by key: FailureKey,
+    staleReads: String
+  ) -> String? {
     if outcome.isStarved { return "no new messages" }
     let (cause, pause) = (outcome.causeSuffix, timeText(rounded(outcome.pauseSeconds)))
     switch outcome.state {
     case .goesOn:
       if outcome.isShort { return "overloaded" }
       return outcome.lacksFollower ? "down unless reads fall back to the leader" : nil
-    case .ageing: return "stale reads" + (outcome.isShort ? ", overloaded" : "")
+    case .ageing: return staleReads + (outcome.isShort ? ", overloaded" : "")
     case .pauses:
       return "down for \(outcome.isIncomplete ? "at least" : "about") \(pause)\(cause)"
-        + (outcome.isStaleAfterPause ? ", then stale reads" : "")
+        + (outcome.isStaleAfterPause ? ", then \(staleReads)" : "")
         + (outcome.isShort ? ", then overloaded" : "")
     case .unknown: return outcome.lacksMajority ? "may be down" : "unknown"
     case .refuses where outcome.refusedIn.isEmpty:
