@@ -88,6 +88,12 @@ extension Candidates {
     if let step, operation.steps[step].oncePer != nil {
       return design.entityKey(operation: index, step: step)
     }
+    let deletesWhatItReads = operation.steps.contains { step in
+      step.writes.contains { cell in
+        step.writeDetails[cell]?.update ?? step.update == .delete
+          && operation.steps.contains { $0.reads.contains(cell) }
+      }
+    }
     let (key, meaning) =
       switch operation.trigger {
       case .request: ("request-id", "a client-generated request ID")
@@ -97,6 +103,8 @@ extension Candidates {
           "an ID in the message that its original sender assigns, and keeps across its own retries"
         )
       case .webhook: ("event-id", "the event ID")
+      // The next run has a new period, but finds the rows that a crashed run did not delete.
+      case .schedule where deletesWhatItReads: ("row-id", "the ID of each row that it deletes")
       case .schedule: ("period", "the record and the period")
       case .poll: ("row-id", "the row's ID and version")
       }

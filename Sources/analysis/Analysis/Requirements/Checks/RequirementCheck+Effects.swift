@@ -161,10 +161,9 @@ extension RequirementCheck {
   }
 
   /// Checks for a job that deletes what it has read in one commit, and applies it in a later one.
-  private func lostDrain(by node: OperationNode) -> Conclusion {
+  private func lostDrain(by node: OperationNode) -> Conclusion? {
     let steps = node.plan.steps
     guard node.value.every != nil, !node.isResumed,
-      Commits(of: node, practices: practices).parts.count > 1,
       let index = steps.firstIndex(where: { step in
         step.writes.contains {
           $0.update.value == .delete && node.reads.contains(identical: $0.item)
@@ -173,6 +172,12 @@ extension RequirementCheck {
       case let later = steps[(index + 1)...].flatMap(\.writes).filter({ $0.update.value != .delete }
       ), !later.isEmpty
     else { return .satisfied }
+    let moved = (steps[index].writes + later).map(\.item)
+    let commits = Commits(of: node, practices: practices) { moved.contains(identical: $0) }
+    // The model checker tests whether a transaction that is only assumed matters.
+    guard commits.parts.count > 1 else {
+      return checks.negativeConclusion(for: .atomicity, of: node)
+    }
     guard node.value.progress != nil else { return .omitted("progress", of: node) }
     return .notMet(
       "a crash after \(node.label) has deleted from \(steps[index].writes.map(\.item).labels) loses what it has not yet written to \(later.map(\.item).labels)",
