@@ -294,8 +294,8 @@
         - checklist: [message-duplicated, node-slow]
           if: keyed
           say: >-
-            Call $callee outside any transaction, with a timeout of $timeout. The idempotency key is $prefix followed by an
-            ID of the change that the event announces, such as its row's ID and version. It must survive a republication.
+            Call $callee outside any transaction, with a timeout of $timeout. The idempotency key is $prefix followed by
+            $identity.
         - checklist: node-slow
           if: repeats
           say: Call $callee outside any transaction, with a timeout of $timeout.

@@ -664,3 +664,13 @@ a zone can take the holder of a long lease:
       create: {rate: 80/s, writes: [chunks], requirements: {recovery_time: 10s}}
       mutate: {rate: 80/s, holds: primary, writes: [chunks]}
   says: [if its lease holder was there]
+
+a key has the scope that the spec gives it:
+  spec: |
+    services: {cards: {external: true, idempotency_keys: true}}
+    data: {rentals: {class: booking}, invoices: {class: order}}
+    operations:
+      rent: {writes: [rentals], publishes: [Rented]}
+      bill: {consumes: [Rented], calls: [cards], writes: [invoices], idempotency_key: {name: rental-id, per: rentals}}
+  says: [followed by the ID of the row of `rentals`]
+  omits: [ID and version]

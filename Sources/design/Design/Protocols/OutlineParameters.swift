@@ -193,17 +193,20 @@ struct OutlineParameters {
   }
 
   private var trigger: Figures {
-    let identity =
+    let scope = (operation.value.key?.value.per?.value).flatMap(graph.item)
+    let usual =
       switch operation.plan.trigger {
       case .request where operation.value.repeatedByUsers?.value == true:
         "a key that stays the same when a user repeats the action, such as the ID of what it concerns"
       case .request: "the client's request ID"
       case .webhook: "the sender's event ID"
-      case .message: "the event's ID"
+      case .message:
+        "an ID of the announced change that survives a republication, such as its row's ID and version"
       case .poll: "the polled row's ID and, if one row can cause several calls, the occurrence"
       case .schedule:
         "the record that the call is for and its occurrence, such as a due date or the number of rejections so far"
       }
+    let identity = scope.map { "the ID of the row of \(code($0.name))" } ?? usual
     let senders = operation.value.calledBy.values.compactMap { graph.service($0.text) }
     let canAsk = senders.allSatisfy { $0.value.statusLookup?.value == true }
     let isRequest = operation.isRequest && senders.isEmpty
