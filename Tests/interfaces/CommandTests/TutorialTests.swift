@@ -63,6 +63,8 @@ struct TutorialTests {
     let report = try Tool.run("analyze", "-", "--evidence", "none", input: spec).output
     let rows = page.split(separator: "\n").filter { $0.contains(/^\| `.*` for `/) }
     #expect(rows.count == 3 && rows.allSatisfy(report.contains), "\(report)")
+    let headline = try #require(page.split(separator: "\n").first { $0.hasPrefix("> **") })
+    #expect(report.contains(headline.dropFirst(2)), "\(report)")
     #expect(!report.contains(/not met|not verified|open problem/))
     #expect(try Tool.run("design", "-", input: spec).code == 0)
   }
