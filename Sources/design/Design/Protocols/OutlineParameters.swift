@@ -201,7 +201,7 @@ struct OutlineParameters {
       case .request: "the client's request ID"
       case .webhook: "the sender's event ID"
       case .message:
-        "an ID of the announced change that survives a republication, such as its row's ID and version"
+        "an ID of the change that survives a republication of its event, such as its row's ID and version"
       case .poll: "the polled row's ID and, if one row can cause several calls, the occurrence"
       case .schedule:
         "the record that the call is for and its occurrence, such as a due date or the number of rejections so far"
