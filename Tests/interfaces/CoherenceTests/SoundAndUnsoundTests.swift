@@ -85,9 +85,9 @@ struct SoundAndUnsoundTests {
     #expect((result == "met") == (totals(after: commits) == [1]), "\(result)")
   }
 
-  @Test func `a job that deletes what it has added is given a key for each row`() throws {
+  @Test func `a job that deletes what it has added is given a key for each batch`() throws {
     let report = try proposal(on: "dsdesign: 1\nsystem: Test\n" + job(["add", "drain"], .two))
-    #expect(report.contains("the ID of each row that it deletes"))
+    #expect(report.contains("the name of a batch"))
     #expect(!report.contains("the record and the period"))
   }
 

@@ -103,8 +103,13 @@ extension Candidates {
           "an ID in the message that its original sender assigns, and keeps across its own retries"
         )
       case .webhook: ("event-id", "the event ID")
-      // The next run has a new period, but finds the rows that a crashed run did not delete.
-      case .schedule where deletesWhatItReads: ("row-id", "the ID of each row that it deletes")
+      // The next run has a new period, but finds the rows that a crashed run did not delete. A
+      // row's ID is no key either, because a deleted counter returns under the same ID.
+      case .schedule where deletesWhatItReads:
+        (
+          "batch-id",
+          "the name of a batch into which it first moves the rows, and which it deletes last"
+        )
       case .schedule: ("period", "the record and the period")
       case .poll: ("row-id", "the row's ID and version")
       }
