@@ -49,8 +49,10 @@ extension Alternative {
       return outlined.count > winner.outlines.outlinedOperations.count
         ? nil : "it has the protocols"
     }
+    // Within a sentence, a title starts with a lowercase letter.
     let isFound = full.findings.contains {
-      reason.contains($0.rule.title.prefix { $0 != ":" }) && reason.contains("`\($0.subject.name)`")
+      reason.lowercased().contains($0.rule.title.prefix { $0 != ":" }.lowercased())
+        && reason.contains("`\($0.subject.name)`")
     }
     return isFound ? nil : "it has no such finding"
   }
