@@ -402,6 +402,9 @@
         - if: operation.peak_rate > 20000.0 && !fits_each_process && !outgrows_replicas || is_long_query
           strength: strong
           why: The reads would slow the primary.
+        - if: system.region_count <= 1 && operation.must_go_on && !fits_each_process && !outgrows_replicas
+          strength: strong
+          why: A partition can separate some clients from the primary.
         - {if: operation.peak_rate > 5000.0, strength: weak, why: Replicas share the reads.}
       rewrite: replica-read
       page: regional-reads

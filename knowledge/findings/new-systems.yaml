@@ -262,6 +262,52 @@
       - {topology: *phones, requirements: {on_partition: continue}, data: *deeds, operations: *on_phone}
       - {topology: *phones, requirements: {data_loss: none}, data: *deeds, operations: *on_phone}
 
+- id: isolated-replica-has-the-only-copy
+  title: "RPO and availability conflict: an isolated replica has one copy"
+  category: requirements-conflict
+  severity: medium
+  threatens: [data_loss]
+  for: operation
+  let:
+    is_open: *is_open
+  when:
+    # With several regions, a partition separates regions, and each can have several replicas.
+    - system.region_count <= 1 && topology.regions.all(r, !known(r.kind))
+    - operation.is_write && is_open && known(operation.must_go_on) && operation.must_go_on
+    - known(operation.requirements.data_loss) && operation.requirements.data_loss == duration('0s')
+    # Such an operation already conflicts with `on_partition`.
+    - "!operation.needs_agreement"
+  message: >-
+    {operation.name} must stay available on an isolated replica, and lose no write if that replica is lost. No system can
+    do both.
+  why: An isolated replica cannot reach a second one before it acknowledges a write.
+  instead: Reject writes on the side without a majority, or allow the loss of the writes that an isolated replica accepts.
+  points: [operation.requirements.on_partition, operation.requirements.data_loss]
+  sources: [{cite: klep17, at: "ch. 5"}]
+  milestone: replication
+  conflict:
+    title: "{operation.name} cannot continue on an isolated replica without risking its writes"
+    between: [operation.requirements.data_loss, operation.requirements.on_partition]
+    relaxations:
+      - to: Reject {operation.name} requests on the side without a majority.
+        favours: durability
+        stance: cp
+        gives: [on_partition]
+        edit: ".requirements.on_partition: refuse"
+      - to: Accept that an isolated replica's writes are lost if it fails before the partition heals.
+        favours: availability
+        stance: ap
+        gives: [data_loss]
+        decision: how much recent data the loss of an isolated replica may lose
+        record: ".requirements.data_loss: 1h"
+  examples:
+    caught:
+      - {topology: &one_region {regions: {eu: [a, b, c]}}, requirements: *always, data: *deeds, operations: &in_cloud {record: {writes: [deeds]}}}
+      - {topology: *one_region, data: *deeds, operations: {record: {writes: [deeds], requirements: *always}}}
+    allowed:
+      - {topology: *one_region, requirements: {on_partition: continue, data_loss: 1m}, data: *deeds, operations: *in_cloud}
+      - {topology: {regions: [eu, us]}, requirements: *always, data: *deeds, operations: *in_cloud}
+
 - id: atomic-with-third-parties
   title: "Atomicity conflict: no transaction includes a third party"
   category: requirements-conflict

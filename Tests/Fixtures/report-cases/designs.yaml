@@ -674,3 +674,20 @@ a key has the scope that the spec gives it:
       bill: {consumes: [Rented], calls: [cards], writes: [invoices], idempotency_key: {name: rental-id, per: rentals}}
   says: [followed by the ID of the row of `rentals`]
   omits: [ID and version]
+
+an isolated replica has the only copy:
+  spec: |
+    requirements: {consistency: eventual, on_partition: continue, data_loss: none}
+    data: {notes: {type: register}}
+    operations: {edit: {writes: [notes]}, view: {reads: [notes]}}
+  says: [cannot continue on an isolated replica]
+  omits: [found no design]
+
+a read that must continue uses a replica in one region:
+  spec: |
+    data: {notes: {class: content}}
+    operations:
+      edit: {writes: [notes], requirements: {data_loss: none}}
+      view: {reads: [notes], requirements: {on_partition: continue}}
+  says: [Replica reads for `view`]
+  omits: [found no design]

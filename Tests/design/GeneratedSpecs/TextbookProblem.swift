@@ -41,6 +41,8 @@ package struct TextbookProblem: Sendable, CustomStringConvertible {
     // A Byzantine quorum outlasts one of four failure domains, and a crash quorum one of two.
     if survive == "region", !isSpread || isByzantine { return false }
     if survive == "zone", !isSpread, isByzantine { return false }
+    // Within one region, a partition can isolate a replica, which then has the only copy.
+    if stance == "continue", !isSpread, dataLoss == "none" { return false }
     // A local commit, and a region's share, are lost with the region.
     if commitsLocally, survive == "region", dataLoss == "none" || kind == "stock" { return false }
     return commitsLocally && dataLoss == "none" && survive == nil ? nil : true
