@@ -31,16 +31,16 @@ primary:
   note: "Simulated. Near means three zones 1.5 ms apart; far means three regions 65 to 120 ms apart. Median is write latency from the first zone, before the leader and its disk are lost. First row: `dsdesign simulate playground.yaml --operation near-3 --protocol primary-backup-async --fault leader-loss --seeds 1..3`"
   columns: ["protocol", "operation", "median", "pause", "writes lost"]
   rows:
-    - ["primary-backup-async", "near-3", "3.3 ms", "1.4 s", "6 of 1536"]
-    - ["primary-backup-async", "far-3", "3.2 ms", "2.1 s", "8 of 1550"]
+    - ["primary-backup-async", "near-3", "3.4 ms", "1.4 s", "11 of 1536"]
+    - ["primary-backup-async", "far-3", "3.3 ms", "2.2 s", "4 of 1550"]
     - ["primary-backup-sync", "near-3", "6.6 ms", "1.4 s", "0 of 1536"]
     - ["primary-backup-sync", "far-3", "71 ms", "2.2 s", "0 of 1543"]
 schemes:
   note: "Simulated. Near means three zones 1.5 ms apart; far means three regions 65 to 120 ms apart. Median is write latency from the first zone, before the leader and its disk are lost. First row: `dsdesign simulate playground.yaml --operation near-3 --protocol primary-backup-async --fault leader-loss --seeds 1..3`"
   columns: ["protocol", "operation", "median", "pause", "writes lost"]
   rows:
-    - ["primary-backup-async", "near-3", "3.3 ms", "1.4 s", "6 of 1536"]
-    - ["primary-backup-async", "far-3", "3.2 ms", "2.1 s", "8 of 1550"]
+    - ["primary-backup-async", "near-3", "3.4 ms", "1.4 s", "11 of 1536"]
+    - ["primary-backup-async", "far-3", "3.3 ms", "2.2 s", "4 of 1550"]
     - ["raft", "near-3", "4.6 ms", "1.2 s", "0 of 1819"]
     - ["raft", "far-3", "69 ms", "2.2 s", "0 of 1758"]
 cut:
