@@ -94,7 +94,7 @@ let modules: [Target] = [
   folder(
     "Sources/design",
     module("Adviser", ["Analysis", "Markup", algorithms]),
-    module("Design", ["Analysis"]),
+    module("Design", ["Adviser"]),
     module("StoreSchemas", ["Design"])),
   folder(
     "Sources/result",

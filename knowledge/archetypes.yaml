@@ -5,10 +5,14 @@
 # Every number in this file is a planning figure: a conservative point at which to prefer the next design, not a product
 # limit. A store's `tested_load` replaces the figures for that store. Rates are per second, and times are in seconds.
 
-# A store with one of these findings is replaced.
-replace_for:
-  [store-cannot-hold-records, guard-not-offered, load-far-above-capacity, product-of-another-cloud,
-   self-hosted-product-where-managed-only]
+# For the `product` of a store that the adviser writes, the archetypes whose products `design` tries, in order.
+products_for:
+  sql: [sql, distributed-sql, ledger, device, documents, key-value]
+  key-value: [coordination]
+  riak: [key-value]
+  cache: [memory]
+  object-store: [objects]
+  queue: [queue, log]
 
 # A store with one of these findings gets the simplest layout of its product that meets its requirements.
 layout_for:
@@ -1035,31 +1039,3 @@ migration:
     **Retire.** Stop the reverse replication, and archive the data in $old. You are done when nothing reads the old data and
     you have tested a restore of the new data. There is no rollback.
 
-# For a technique that is new to the team: the options that use it, its names under `team.skills`, a topic in
-# learning.yaml and a simpler start.
-techniques:
-  saga:
-    {options: [saga], names: [saga, sagas], learn: transactions, simpler: Start with a status column and a job that retries unfinished rows.}
-  outbox:
-    options: [events-in-table, outbox-polling, outbox-and-change-capture, change-capture-on-tables]
-    names: [outbox, cdc]
-    learn: event-publishing
-    simpler: Start with a table of pending events and one polling worker.
-  crdt:
-    options: [offline, pn-counter, or-set, or-map, text-crdt, tree-move]
-    names: [crdt, crdts]
-    learn: conflict-free-data
-    simpler: Use a library, or keep both versions and ask the user.
-  consensus:
-    options: [single-writer, consensus, lease-with-token]
-    names: [consensus, raft, paxos]
-    learn: replication-and-consensus
-    simpler: Do not implement it. Use a store that has it built in, or accept the slower failover of a primary with a standby.
-  byzantine:
-    {options: [byzantine], names: [bft, pbft], learn: byzantine-agreement, simpler: "If the parties can agree on one operator, one database with a signed audit log is enough."}
-  two-phase-commit:
-    {options: [two-phase-commit], names: [2pc, xa, two-phase-commit], learn: transactions, simpler: "Put the data into one database, and use a local transaction."}
-  clocks:
-    {options: [version-vector], names: [vector-clocks, version-vectors, clocks], learn: clocks-and-ordering, simpler: "Give each record a home region, whose leader orders its writes."}
-  gossip:
-    {options: [swim], names: [gossip, swim], learn: failure-detection, simpler: "Use the health checks of your platform, until their observer is overloaded."}

@@ -72,6 +72,9 @@
 
 - subject: item
   traits:
+    is_table:
+      means: It is a table of a blueprint, whose protocol needs one relational leader.
+      is: size(item.blueprints) > 0
     written_in_session:
       means: A writer that reads nothing requires a session guarantee, which only the item's readers can give.
       is: item.writers.exists(o, size(o.reads) == 0 && 'session' in o.own_requirements)

@@ -30,7 +30,7 @@
   traits:
     written_offline:
       means: A writer must work offline.
-      is: item.writers.exists(o, o.must_work_offline)
+      is: "!item.is_table && item.writers.exists(o, o.must_work_offline)"
     edges:
       means: The sites and devices that write it.
       type: regions
@@ -61,7 +61,7 @@
       means: Nothing forbids two concurrent writers.
       is:
         none:
-          - item.strict || item.conflict == 'reject' || item.has_transitions || item.needs_current_value
+          - item.is_table || item.strict || item.conflict == 'reject' || item.has_transitions || item.needs_current_value
           - item.writers.exists(o, o.ordering == 'total' || o.on_partition == 'refuse') || size(item.write_regions) == 1
     needs_local_writes:
       means: One leader cannot serve all its writers.
@@ -82,7 +82,7 @@
         - item.class in ['unknown', 'other', 'uniqueness'] && (item.must_continue || item.too_far) && !item.needs_current_value
     homed:
       means: Each item has a home region, or commits with one that has.
-      is: system.multi_region && !(item.has_escrow && item.bounded) && (item.has_home || !item.strict && item.writers.exists(o, o.writes_homed))
+      is: system.multi_region && !item.is_table && !(item.has_escrow && item.bounded) && (item.has_home || !item.strict && item.writers.exists(o, o.writes_homed))
     always_writable:
       means: It is a key-value workload in one region that must accept writes on each side of a partition.
       is:
@@ -112,13 +112,16 @@
 - note: crash-faults-only
   question: replication
   subject: system
-  for: "!system.byzantine && (system.trust in ['multi-organization', 'public'] || 'bft' in system.asked)"
+  for: "!system.byzantine && system.fault_model == 'unknown' && (system.trust in ['multi-organization', 'public'] || 'bft' in system.asked)"
   rank: 96
   lead: If a member may lie, use Byzantine consensus among {system.parties} replicas. The rest of this report assumes that members only crash.
   step: "**Decide whether a member may lie.**"
   fork:
-    if: "true"
-    key: byzantine
+    ask: Do the members only crash, and never lie?
+    if_yes: [{set: {topology: {fault_model: crash-recovery}}}]
+    if_no: [{set: {topology: {fault_model: byzantine}}}]
+    if: system.fault_model == 'unknown'
+    key: fault_model
     text: >-
       If members only crash, the steps below hold. If one may lie, replace their replication with an existing BFT engine. Then
       {system.parties} replicas tolerate {system.tolerable_liars} faulty, and commit on
@@ -129,12 +132,14 @@
   sources: [{cite: pbft99}]
 
 - table: authority
+  title: Where writes are accepted
   question: replication
   subject: item
   figures: [copies, quorum]
   options:
     - id: derived
-      only_if: item.has_source && !item.strict && item.writers.all(o, o.background || o.trigger == 'webhook')
+      title: Derived from its source
+      only_if: item.has_source && !item.is_table && !item.strict && item.writers.all(o, o.background || o.trigger == 'webhook')
       provides: [transactions]
       implements:
         - data_loss: item.sources.all(s, s.loss <= item.loss)
@@ -160,8 +165,9 @@
       sources: [{cite: klep17}]
 
     - id: file
+      title: Files in an object store
       only_if:
-        - item.large && system.has_rows && !item.written_offline && !system.byzantine
+        - item.large && !item.is_table && system.has_rows && !item.written_offline && !system.byzantine
         - "!item.modified && !item.strict && !item.counted && !item.has_transitions && item.updates.all(w, w.guard == 'unknown')"
       implements: [survive, data_loss, tolerate_faults]
       gap:
@@ -188,8 +194,9 @@
       sources: [{cite: s3-uploads}]
 
     - id: disposable
+      title: In memory, without replication
       only_if:
-        - size(item.writers) > 0 && !item.strict && !item.large && !item.written_offline && !system.byzantine
+        - size(item.writers) > 0 && !item.is_table && !item.strict && !item.large && !item.written_offline && !system.byzantine
         - item.writers.all(o, !o.strong && size(o.writes) == 1 && size(o.events) == 0 && !o.exactly_once)
         - any:
             - item.has_loss_limit && !finite(item.loss) && !item.appended
@@ -220,6 +227,7 @@
       sources: [{cite: klep17}]
 
     - id: leader
+      title: One leader
       unless:
         - {if: system.byzantine, fact: members may lie}
         - {if: item.written_offline, fact: written offline}
@@ -234,6 +242,8 @@
       provides: [transactions, conditional-writes]
 
     - id: bft
+      title: Byzantine consensus
+      benchmark: {topic: replication, option: byzantine, harm: violation}
       only_if: system.byzantine
       provides: [ordered-log]
       implements:
@@ -273,6 +283,7 @@
       sources: [{cite: pbft99}]
 
     - id: local-share
+      title: Escrow for each offline location
       only_if:
         - item.written_offline
         - any:
@@ -291,6 +302,9 @@
         **Give each location a share of {subject}.** It spends only that share, by a conditional update. Move shares while connected: the
         giver debits first, and the receiver credits once for each transfer ID. Never reassign the share of an unreachable location.
       fork:
+        ask: Do several locations draw on the same quantity of {subject}?
+        if_yes: [{set: {data: {"{item}": {escrow: "true"}}}}]
+        if_no: [{set: {data: {"{item}": {home: per-item, written_in: "{item.edges}"}}}}]
         if: "!item.has_escrow"
         key: escrow
         text: >-
@@ -303,6 +317,7 @@
       sources: [{cite: escrow86}, {cite: balegas15}]
 
     - id: local-owner
+      title: One owning location for each item
       only_if:
         - item.written_offline
         - any:
@@ -330,6 +345,9 @@
           say: Values of {subject} are unique only within one location, so give each location its own range.
       cost: The server's view of {subject} lags while the owner is offline, and nobody else may change it meanwhile.
       fork:
+        ask: Does each item of {subject} belong to one location?
+        if_yes: [{set: {data: {"{item}": {home: per-item, written_in: "{item.edges}"}}}}]
+        if_no: [{operations: item.writers, set: {operations: {"{each}": {requirements: {consistency: linearizable}}}}}]
         if: "!item.has_home"
         key: home
         text: >-
@@ -342,12 +360,14 @@
       sources: [{cite: bailis15}]
 
     - id: local-merge
+      title: Local copies that merge
       only_if:
         - item.written_offline
         - "!item.strict || item.appended && size(item.invariants) == 0 && !item.exclusive || item.bounded && item.conflict == 'merge'"
       provides: [transactions]
 
     - id: local-accept
+      title: Accepted offline, and reconciled
       only_if: item.written_offline && system.prefers_availability && !('sequential-id' in item.invariants)
       provides: [transactions]
       gives_up: [invariants]
@@ -376,6 +396,7 @@
       sources: [{cite: brewer12}, {cite: bailis15}]
 
     - id: server-confirms
+      title: Pending until the server confirms
       only_if: item.written_offline
       provides: [transactions, conditional-writes]
       implements: [invariants]
@@ -389,6 +410,9 @@
         **Show an offline change to {subject} as pending.** At synchronization, the server assigns any number, and applies the change with
         a conditional write or rejects it.
       fork:
+        ask: Can an offline location wait for the server to confirm a change to {subject}?
+        if_yes: [{set: {priorities: [correctness]}}]
+        if_no: [{set: {priorities: [availability]}}]
         if: size(system.priorities) == 0 && !('sequential-id' in item.invariants)
         key: priorities
         text: >-
@@ -403,6 +427,8 @@
       sources: [{cite: bailis15}]
 
     - id: home
+      title: A home region for each item
+      benchmark: {topic: replication, harm: partition}
       only_if: item.homed || item.mergeable && item.writers.exists(o, o.ordering == 'per-key')
       provides: [transactions, conditional-writes]
       implements:
@@ -439,6 +465,7 @@
       sources: [{cite: klep17}]
 
     - id: generated
+      title: Generated locally
       only_if: item.generated
       implements: [invariants, availability]
       answer: Generated locally, with a unique prefix
@@ -448,7 +475,10 @@
         **Make {subject} unique by construction:** join a generator number and a local counter. Take a new number on each restart. A
         time prefix sorts only roughly, and must never go backward.
       fork:
-        if: "true"
+        ask: Does the system, and not a user, pick the values of {subject}?
+        if_yes: [{operations: item.writers, set: {operations: {"{each}": {requirements: {consistency: eventual}}}}}]
+        if_no: [{operations: item.writers, set: {operations: {"{each}": {requirements: {consistency: linearizable}}}}}]
+        if: item.writers.exists(o, o.model == 'unknown')
         key: consistency
         text: >-
           If the system picks the values, that is enough. If users pick them, every claim must wait for one leader with a unique
@@ -463,6 +493,8 @@
       sources: [{cite: bailis15}]
 
     - id: escrow
+      title: Escrow for each region
+      benchmark: {topic: conflict-handling, harm: violation}
       only_if: item.has_escrow && item.bounded || item.divisible
       provides: [transactions]
       implements: [{invariants: item.limited_only}, availability]
@@ -486,6 +518,8 @@
       sources: [{cite: escrow86}, {cite: balegas15}]
 
     - id: leaderless
+      title: Leaderless quorums
+      benchmark: {topic: replication, harm: partition}
       only_if: item.always_writable
       implements:
         - availability
@@ -516,6 +550,8 @@
       sources: [{cite: dynamo07}]
 
     - id: multi-leader
+      title: A leader in each region
+      benchmark: {topic: replication, harm: partition}
       provides: [transactions]
       implements: [availability, survive, data_loss, recovery_time]
       answer: A leader in each region, replicating asynchronously

@@ -75,12 +75,14 @@
         sum(group.operations.map(o, o.rate)) > 2.0
 
 - table: replication
+  title: Replication with a leader
   question: replication
   subject: group
   for: group.scheme == 'leader' && size(group.operations) > 0
   figures: [voters, quorum, hop]
   options:
     - id: one-node
+      title: One node with backups
       unless:
         - {if: "group.survive != 'unknown' && !group.restorable", fact: "`survive: {group.survive}`"}
         - {if: group.faults > 0.0, fact: "`tolerate_faults: {group.faults}`"}
@@ -118,6 +120,7 @@
       sources: [{cite: pg-archive}]
 
     - id: asynchronous-standby
+      title: An asynchronous standby
       only_if:
         - group.items.all(i, i.relaxed) || group.partitioned && group.has_loss_limit && group.loss > 0.0
         - "!group.strict && !group.regional && !group.items.exists(i, i.class == 'money')"
@@ -150,6 +153,8 @@
       sources: [{cite: pg-ha}]
 
     - id: standby
+      title: A synchronous standby in one region
+      benchmark: {topic: replication, harm: lost-writes}
       unless:
         - {if: group.regional, fact: "`survive: region`"}
         - {if: group.recovery_time <= 30.0, fact: "RTO {time(group.recovery_time)}"}
@@ -177,6 +182,9 @@
           also: Run two standbys on other machines, either of which may acknowledge.
         - also: Use existing failover tooling that fences the old leader, and promotes only a standby known to have every commit. Keep backups too.
       fork:
+        ask: Is it enough for {subject} to tolerate one failed replica?
+        if_yes: [{operations: group.operations, set: {operations: {"{each}": {requirements: {tolerate_faults: "1"}}}}}]
+        if_no: [{operations: group.operations, set: {operations: {"{each}": {requirements: {tolerate_faults: "2"}}}}}]
         if: group.faults == 0.0 && intersects(system.asked, ['quorum', 'leaderless', 'raft', 'paxos'])
         key: tolerate_faults
         text: That tolerates one failed replica. If two may be down at once, use Raft with 5 voters, which commits and reads on 3.
@@ -199,6 +207,8 @@
       sources: [{cite: pg-ha}, {cite: patroni-rep}]
 
     - id: raft
+      title: Raft in one region
+      benchmark: {topic: replication, harm: downtime}
       unless:
         - {if: group.regional, fact: "`survive: region`"}
       implements: [survive, data_loss, recovery_time, availability, tolerate_faults]
@@ -229,6 +239,8 @@
       sources: [{cite: raft14}, {cite: howard20}]
 
     - id: recovery-region
+      title: An asynchronous standby in a second region
+      benchmark: {topic: replication, harm: region-loss}
       unless:
         - {if: "group.loss == 0.0 && !group.commits_locally", fact: "`survive: region` with RPO 0"}
         - if: "!group.has_loss_limit && !group.commits_locally && size(group.standbys) > 1 && (group.strict || group.recovery_time <= 30.0)"
@@ -250,6 +262,9 @@
         - if: "!group.automatic"
           also: An operator decides the regional failover, and fences the old leader first.
       fork:
+        ask: May a region failure lose the last minute of writes to {subject}?
+        if_yes: [{items: group.items, set: {data: {"{each}": {data_loss: 1m}}}}]
+        if_no: [{items: group.items, set: {data: {"{each}": {data_loss: none}}}}]
         if: "!group.has_loss_limit"
         key: data_loss
         text: If a region failure may lose the last writes, that is enough. If not, every commit must wait for {group.standbys[0]}.
@@ -288,6 +303,8 @@
       sources: [{cite: patroni-multi-dc}]
 
     - id: two-regions
+      title: Synchronous replication in two regions
+      benchmark: {topic: replication, harm: region-loss}
       only_if: size(group.standbys) == 1
       implements: [survive, data_loss, recovery_time, availability, {tolerate_faults: group.faults <= 1.0}]
       answer:
@@ -328,6 +345,8 @@
       sources: [{cite: patroni-multi-dc}, {cite: gl12}]
 
     - id: raft-regions
+      title: Raft across three regions
+      benchmark: {topic: replication, harm: region-loss}
       implements: [survive, data_loss, recovery_time, availability, tolerate_faults]
       answer: "Raft across three regions: {group.voters} voters, commit on {group.quorum}"
       rank: 60
@@ -355,11 +374,13 @@
       sources: [{cite: raft14}, {cite: crdb-surv}]
 
 - table: recovery
+  title: Recovery of a home region
   question: replication
   subject: group
   for: group.scheme == 'home' && group.regional
   options:
     - id: asynchronous
+      title: An asynchronous copy of each home
       unless:
         - {if: "group.loss == 0.0 && !group.commits_locally", fact: "`survive: region` with RPO 0"}
       implements: [survive, data_loss, recovery_time]
@@ -380,6 +401,7 @@
       sources: [{cite: patroni-multi-dc}]
 
     - id: synchronous
+      title: A synchronous copy of each home
       implements: [survive, data_loss, recovery_time]
       answer: A synchronous copy of each home in another region
       rank: 54

@@ -1,11 +1,13 @@
 # Conflicts: how concurrent writes to one item are merged.
 
 - table: merge
+  title: Concurrent writes
   question: conflicts
   subject: item
   for: item.merges
   options:
     - id: reject
+      title: Reject a concurrent write
       only_if: item.conflict == 'reject'
       answer: Reject the later edit
       because: "`conflict: reject`"
@@ -17,6 +19,7 @@
       sources: [{cite: klep17}]
 
     - id: union
+      title: Union of records
       only_if: item.conflict != 'last-writer-wins' && item.type in ['unknown', 'log', 'blob'] || item.appended
       unless:
         - if: "!item.appended && !(item.class in ['messages', 'comments'] && item.updates.all(w, w.kind in ['append', 'modify']))"
@@ -36,6 +39,7 @@
       sources: [{cite: shapiro11}]
 
     - id: maximum
+      title: Keep the maximum
       only_if: "'monotonic' in item.invariants && item.conflict in ['unknown', 'merge'] && !item.counted && !item.has_transitions"
       implements: [{invariants: "item.invariants == ['monotonic']"}]
       answer: Keep the greater value
@@ -49,6 +53,7 @@
       sources: [{cite: shapiro11}]
 
     - id: last-writer-wins
+      title: Last write wins
       unless:
         - {if: "item.conflict == 'application'", fact: "`conflict: application`"}
         - {if: "item.conflict != 'last-writer-wins' && (item.type == 'counter' || item.class == 'counter' || item.counted)", fact: concurrent increments must add up}
@@ -67,6 +72,9 @@
       lead: Keep the last write to {subject}, by hybrid logical clock.
       step: "**Keep the write to {subject} with the highest hybrid logical timestamp,** breaking ties by replica ID."
       fork:
+        ask: May one of two concurrent writes to {subject} be lost?
+        if_yes: [{set: {data: {"{item}": {conflict: last-writer-wins}}}}]
+        if_no: [{set: {data: {"{item}": {conflict: application}}}}]
         if: item.conflict == 'unknown'
         key: conflict
         text: >-
@@ -82,6 +90,8 @@
       sources: [{cite: shapiro11}, {cite: hlc14}]
 
     - id: counter
+      title: Counter CRDT
+      benchmark: {topic: conflict-handling, harm: lost-writes}
       only_if: >-
         item.conflict != 'application' && (item.type == 'counter' || item.class == 'counter' || item.counted ||
         item.bounded && item.type in ['unknown', 'register'] && !(item.class in ['cart', 'collaborative-document']))
@@ -106,6 +116,8 @@
       sources: [{cite: shapiro11}]
 
     - id: set
+      title: Set CRDT
+      benchmark: {topic: conflict-handling, harm: lost-writes}
       only_if: item.conflict != 'application' && (item.type in ['set', 'graph'] || item.class == 'cart')
       answer: Add-wins set
       rank: 76
@@ -118,6 +130,8 @@
       sources: [{cite: shapiro11}, {cite: bieniusa12}]
 
     - id: sequence
+      title: Sequence CRDT
+      benchmark: {topic: conflict-handling, harm: lost-writes}
       only_if: item.conflict != 'application' && (item.type == 'sequence' || item.class == 'collaborative-document')
       answer: Sequence CRDT
       rank: 77
@@ -131,6 +145,8 @@
       sources: [{cite: roh11}, {cite: yjs}]
 
     - id: fields
+      title: Merge by field
+      benchmark: {topic: conflict-handling, harm: lost-writes}
       only_if: item.conflict == 'merge' && !item.has_transitions || item.conflict == 'unknown' && item.type == 'map'
       answer: A CRDT for each field
       rank: 76
@@ -144,6 +160,8 @@
       sources: [{cite: klep17j}, {cite: automerge}]
 
     - id: siblings
+      title: Keep both versions
+      benchmark: {topic: conflict-handling, harm: lost-writes}
       answer: Keep both versions
       rank: 75
       lead: Detect concurrent writes to {subject} with version vectors, and keep both.

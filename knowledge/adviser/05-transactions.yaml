@@ -67,12 +67,14 @@
       is: "!call.operation.background && call.service.availability > 0.0 && call.service.availability < call.operation.availability"
 
 - table: purpose
+  title: What a call does
   question: transactions
   subject: call
   for: call.operation.designed
   figures: [wait]
   options:
     - id: read
+      title: A read
       only_if: call.has_effect == 'no' || call.seems_read_only
       rank: 30
       lead: Give each call to {call.service} a timeout.
@@ -103,12 +105,14 @@
       sources: [{cite: sre16}]
 
     - id: participant
+      title: A step in one of your services
       only_if: call.own && !call.is_optional
       assumption:
         - if: call.has_effect == 'unknown'
           say: The call from {subject} to {call.service} is assumed to have an effect (`read_only`).
 
     - id: command
+      title: A command that replaces the last
       only_if: call.commands || call.pushes_state
       answer: Absolute values to {call.service}; the newest replaces the others
       because:
@@ -125,7 +129,10 @@
         - if: call.operation.writes.exists(i, i.primary && (i.loss == 0.0 || !call.pushes_state))
           also: Commit each value with the operation's writes, and send it afterward.
       fork:
-        if: "!call.commands"
+        ask: Does each call from {subject} to {call.service} replace the last one?
+        if_yes: [{operations: call.operations, set: {operations: {"{each}": {requirements: {exactly_once: "false"}}}}}]
+        if_no: [{operations: call.operations, set: {operations: {"{each}": {requirements: {exactly_once: "true"}}}}}]
+        if: "!call.commands && !call.operation.states_exactly_once"
         key: exactly_once
         text: >-
           If each call replaces the last, or only reads, that is enough. If every call must arrive, record each one first, and track its
@@ -134,6 +141,7 @@
       sources: [{cite: azure-iot-commands}, {cite: klep16}]
 
     - id: delivery
+      title: A delivery
       only_if:
         any:
           - call.notifies || call.is_optional
@@ -167,6 +175,7 @@
       sources: [{cite: microservices-io}]
 
     - id: effect
+      title: An effect at a third party
       assumption:
         - if: call.has_effect == 'unknown' && call.pays
           say: From its name, {call.service} is assumed to move money.
@@ -230,7 +239,7 @@
     goes_forward:
       means: Nothing suggests that a rejected step cancels the others.
       is:
-        - operation.background && operation.atomicity != 'all-or-nothing' && operation.steps.all(c, size(c.undos) == 0 && !c.pays)
+        - operation.background && operation.atomicity != 'all-or-nothing' && operation.steps.all(c, size(c.undos) == 0 && !c.pays && c.service.reversible != 'yes')
         - "!(operation.writes + merged(operation.steps.map(c, c.items))).exists(i, i.strict || i.class == 'money')"
     responds_early:
       means: A step is slower or less available than its targets allow.
@@ -241,12 +250,14 @@
       is: timer(0.8 * least([operation.latency, 12.5]))
 
 - table: transaction
+  title: Transactions
   question: transactions
   subject: operation
   for: operation.designed && (size(operation.writes) > 0 || size(operation.steps) > 0)
   figures: [wait]
   options:
     - id: ordered-request
+      title: One ordered request
       only_if: system.byzantine && size(operation.steps) == 0
       implements: [atomicity, exactly_once, ordering]
       answer: One signed request in the log
@@ -262,6 +273,7 @@
       sources: [{cite: pbft99}]
 
     - id: local
+      title: A local transaction
       unless:
         - {if: "operation.steps.exists(c, !c.own)", fact: a third party joins no transaction}
         - {if: size(operation.steps) > 0, fact: its data has several owners}
@@ -273,6 +285,7 @@
       sources: [{cite: bhg87}]
 
     - id: delegated
+      title: One call to the owner
       only_if: size(operation.steps) == 1 && operation.steps[0].own && size(operation.own_writes) == 0
       implements: [atomicity]
       answer: One transaction in {operation.steps}
@@ -287,6 +300,8 @@
       sources: [{cite: helland07}]
 
     - id: intent
+      title: A recorded intent
+      benchmark: {topic: transaction-pattern, option: record-around-the-call, harm: violation}
       only_if: size(operation.steps) == 1 && !operation.steps[0].own
       implements: [atomicity]
       answer: Record the intent, call {operation.steps}, record the outcome
@@ -313,6 +328,8 @@
       sources: [{cite: leach-keys}, {cite: helland09}]
 
     - id: saga
+      title: A saga
+      benchmark: {topic: transaction-pattern, option: saga-orchestration, harm: violation}
       unless:
         - {if: "operation.can_prepare && operation.coordinated_by == '2pc'", fact: "`coordinated_by: 2pc`"}
         - if: operation.can_prepare && operation.atomicity == 'all-or-nothing' && !(operation.coordinated_by in ['saga-orchestration', 'saga-choreography', 'tcc'])
@@ -358,8 +375,11 @@
         - if: operation.steps.exists(c, c.own)
           also: Each of your services stores the saga's ID with its effect or its rejection, so that a retry is safe.
       fork:
-        if: operation.goes_forward
-        key: undo
+        ask: Must every step of {subject} eventually happen, even after a rejection?
+        if_yes: [{calls: operation.steps, set: {services: {"{each}": {reversible: "false"}}}}]
+        if_no: [{calls: operation.steps, set: {services: {"{each}": {reversible: "true"}}}}]
+        if: operation.goes_forward && operation.steps.exists(c, c.service.reversible == 'unknown')
+        key: reversible
         text: If every step must eventually happen, hand a rejection to a person. If a rejection cancels the whole, undo the earlier steps.
         assumption: This assumes that a rejection undoes nothing, and goes to a person.
       gap:
@@ -377,6 +397,8 @@
       sources: [{cite: gms87}, {cite: rich18}]
 
     - id: two-phase-commit
+      title: Two-phase commit
+      benchmark: {topic: transaction-pattern, option: two-phase-commit, harm: violation}
       implements: [atomicity]
       answer: Two-phase commit
       rank: 80
@@ -399,11 +421,13 @@
       sources: [{cite: gray06}, {cite: bhg87}]
 
 - table: outcome
+  title: A call with an unknown outcome
   question: transactions
   subject: call
   for: call.purpose in ['effect', 'delivery', 'command']
   options:
     - id: same-key
+      title: Resend with the same key
       only_if: call.service.idempotency_keys == 'yes' || call.own && call.service.idempotency_keys != 'no'
       step:
         - say: "**After a timeout or a crash in {subject}, resend to {call.service} with the same idempotency key,** taken from the stored record."
@@ -419,6 +443,7 @@
       sources: [{cite: stripe-idempotency}]
 
     - id: new-command
+      title: Send the newest command
       only_if: call.purpose == 'command'
       step: >-
         **In {subject}, never resend an old value to {call.service},** because it could arrive after a newer one. After a timeout or a
@@ -427,6 +452,7 @@
       sources: [{cite: azure-iot-commands}]
 
     - id: look-up
+      title: Look up the outcome
       only_if: call.service.status_lookup
       step: >-
         **After a timeout or a crash in {subject}, ask {call.service} whether the call took effect.** Ask once the attempt can no longer
@@ -434,6 +460,7 @@
       sources: [{cite: helland09}]
 
     - id: resend
+      title: Resend, and accept a repeat
       only_if:
         any:
           - call.tolerates_duplicate || 'duplicate' in call.operation.tolerates
@@ -446,7 +473,10 @@
         - if: call.operation.ordering in ['per-key', 'total']
           also: Hold back a key's later calls meanwhile.
       fork:
-        if: "!call.tolerates_duplicate && !call.operation.harmless && (!call.notifies || call.service.idempotency_keys == 'no')"
+        ask: Is a missed call from {subject} to {call.service} worse than a repeated one?
+        if_yes: [{set: {operations: {"{call.operation}": {tolerates: [duplicate]}}}}]
+        if_no: [{operations: call.operations, set: {operations: {"{each}": {requirements: {exactly_once: "true"}}}}}]
+        if: "!call.tolerates_duplicate && !call.operation.harmless && !call.operation.exactly_once && (!call.notifies || call.service.idempotency_keys == 'no')"
         key: tolerates
         text: >-
           If a missed call is worse than a repeated one, keep this. If a repeat is worse, record the attempt first, and never resend after
@@ -459,6 +489,7 @@
       sources: [{cite: helland09}]
 
     - id: reconcile
+      title: Reconcile later
       rank: 70
       step: >-
         **In {subject}, claim each attempt by a conditional update before calling {call.service}, and never resend blindly.** Settle an
@@ -467,6 +498,9 @@
         - if: system.loses_commits
           say: A restore or a failover can lose the record of a call to {call.service}, so reconcile all pending work before resuming.
       fork:
+        ask: Does {call.service} accept idempotency keys?
+        if_yes: [{set: {services: {"{call.service}": {idempotency_keys: "true"}}}}]
+        if_no: [{set: {services: {"{call.service}": {idempotency_keys: "false"}}}}]
         if: call.service.idempotency_keys == 'unknown'
         key: idempotency_keys
         text: If {call.service} accepts idempotency keys, resend with the same key instead.
@@ -615,11 +649,13 @@
   sources: [{cite: gms87}, {cite: rich18}]
 
 - table: publication
+  title: Publishing events
   question: transactions
   subject: operation
   for: operation.designed && size(operation.events) > 0 && operation.writes.exists(i, i.primary)
   options:
     - id: follow-log
+      title: Follow the replicated log
       only_if:
         any:
           - system.byzantine
@@ -639,6 +675,8 @@
       sources: [{cite: klep17}]
 
     - id: outbox
+      title: A transactional outbox
+      benchmark: {topic: event-publishing, harm: lost-writes}
       needs: [transactions]
       answer: Transactional outbox
       because: a write and a publication cannot commit together
@@ -656,6 +694,7 @@
       sources: [{cite: microservices-io}, {cite: dbz-outbox}]
 
     - id: log-first
+      title: Write to the log first
       answer: Publish first, and write from the event
       because: the store has no transactions
       rank: 35

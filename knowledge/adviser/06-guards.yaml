@@ -224,6 +224,7 @@
       is: size(operation.writes) == 0 || size(operation.steps) > 0 || operation.writes.exists(i, 'transactions' in i.provided)
 
 - table: duplicates
+  title: Duplicates
   question: transactions
   subject: operation
   for:
@@ -231,16 +232,19 @@
     - size(operation.kept_updates) > 0 || operation.calls.exists(c, c.purpose != 'read')
   options:
     - id: tolerated
+      title: Duplicates are tolerated
       only_if: operation.harmless && size(operation.steps) == 0 && (operation.idempotent || !operation.exactly_once)
       implements: [{exactly_once: operation.calls_once}]
       answer: The declared idempotence
 
     - id: queue-number
+      title: The local queue's number
       only_if: operation.offline && size(operation.steps) == 0 && !operation.exactly_once && operation.clients.all(r, r.kind == 'device')
       edits:
         - set: {operations: {"{operation}": {idempotency_key: request-id}}}
 
     - id: log-position
+      title: The log position
       only_if:
         - operation.trigger == 'message' && size(operation.calls) == 0 && operation.rate >= system.leader_rate && operation.can_store_key
         - size(operation.kept_updates) > 0 && operation.kept_updates.all(w, w.item.counted && !w.item.strict)
@@ -259,11 +263,13 @@
       sources: [{cite: kafka-design}]
 
     - id: calls-only
+      title: The callee's key
       only_if: size(operation.kept_updates) == 0 && size(operation.steps) == 0 && (operation.background || !operation.repeats)
       implements: [{exactly_once: operation.calls_once && operation.trigger == 'message'}]
       answer: The callee's check for duplicates
 
     - id: not-repeated
+      title: No repeat is stated
       only_if:
         - "!operation.repeats && size(operation.steps) == 0"
         - any:
@@ -271,6 +277,7 @@
             - operation.trigger == 'schedule' && !operation.kept_updates.exists(w, w.item.precious && !(w.kind in ['overwrite', 'transition', 'delete']))
 
     - id: caller-key
+      title: The caller's key
       only_if: operation.trigger == 'request' && size(operation.callers) > 0 && operation.can_store_key
       implements: [{exactly_once: operation.calls_once}]
       answer: The caller's request ID
@@ -278,6 +285,7 @@
         - set: {operations: {"{operation}": {idempotency_key: request-id}}}
 
     - id: status
+      title: A status check
       only_if:
         - operation.background && size(operation.steps) == 0 && size(operation.kept_updates) > 0
         - operation.kept_updates.all(w, w.kind in ['transition', 'delete'] && 'conditional-writes' in w.item.provided)
@@ -288,6 +296,7 @@
           say: "**In {subject}, also store the event's ID with the change** if a row can return to an earlier status."
 
     - id: same-timestamp
+      title: The same timestamp
       only_if:
         - size(operation.steps) == 0 && size(operation.kept_updates) > 0 && !operation.offline
         - size(operation.events) == 0 && size(operation.calls) == 0
@@ -300,6 +309,7 @@
       sources: [{cite: cass-dyn}]
 
     - id: source-version
+      title: The source's version
       only_if:
         - operation.trigger == 'message' && size(operation.steps) == 0 && size(operation.kept_updates) > 0
         - operation.kept_updates.all(w, !w.item.primary && !(w.kind in ['increment', 'decrement', 'adjust', 'modify']))
@@ -317,6 +327,7 @@
       sources: [{cite: klep17}]
 
     - id: period-key
+      title: A key for each period
       only_if: operation.trigger in ['schedule', 'poll'] && operation.can_store_key
       implements: [{exactly_once: operation.calls_once}]
       answer: A key for each run and item
@@ -329,6 +340,7 @@
       sources: [{cite: sre16}]
 
     - id: stored-key
+      title: A stored idempotency key
       only_if:
         - operation.can_store_key
         - size(operation.steps) > 0 || !operation.kept_updates.all(w, w.kind == 'append' && (w.item.merges && !operation.offline || w.item.beyond_one_leader)) || size(operation.kept_updates) == 0
@@ -368,6 +380,7 @@
       sources: [{cite: leach-keys}, {cite: helland09}]
 
     - id: record-key
+      title: The record's own key
       implements: [{exactly_once: operation.calls_once}]
       answer: A record key that the sender chooses
       rank: 38

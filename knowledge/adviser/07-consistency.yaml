@@ -35,6 +35,7 @@
       is: size(operation.writes) == 0 && !operation.needs_latest && !operation.background && !system.byzantine
 
 - table: consistency
+  title: Consistency model
   question: consistency
   subject: operation
   for:
@@ -42,6 +43,7 @@
     - "!operation.background || operation.model != 'unknown' || operation.session || operation.causal || finite(operation.staleness)"
   options:
     - id: server-copy
+      title: The server's copy
       only_if: "!operation.offline && operation.writes.exists(i, i.at_edge && !i.has_current_value)"
       implements: [{consistency: "!operation.strong && !operation.causal && !operation.session"}]
       answer: Committed at the server; eventual at the edge
@@ -49,6 +51,7 @@
       sources: [{cite: terry94}]
 
     - id: linearizable
+      title: Linearizable
       unless:
         - if: operation.offline
           fact: works offline
@@ -97,6 +100,7 @@
       sources: [{cite: hw90}]
 
     - id: sequential
+      title: Sequential
       only_if: operation.model == 'sequential' && size(operation.writes) == 0 && size(operation.copied) == 0 && !operation.offline
       implements: [consistency, session]
       answer: Sequential, from a copy
@@ -108,6 +112,8 @@
       sources: [{cite: lamport79}, {cite: zkdoc}]
 
     - id: causal
+      title: Causal
+      benchmark: {topic: clocks-and-ordering, harm: violation}
       only_if: operation.causal
       implements: [consistency, session, {ordering: operation.ordering == 'causal'}]
       answer: Causal
@@ -131,6 +137,7 @@
       sources: [{cite: cops11}, {cite: ahamad95}]
 
     - id: session
+      title: Session guarantees
       only_if: operation.session
       implements: [session, {consistency: "!operation.strong && operation.model != 'sequential'"}]
       answer: Session guarantees
@@ -161,12 +168,14 @@
       sources: [{cite: terry94}]
 
     - id: bounded-staleness
+      title: Bounded staleness
       only_if: finite(operation.staleness) && operation.staleness > 0.0 && size(operation.reads) > 0 && !operation.offline
       implements: [{consistency: "!operation.strong && operation.model != 'sequential'"}]
       answer: At most {time(operation.staleness)} old
       sources: [{cite: terry13}]
 
     - id: eventual
+      title: Eventual
       implements:
         - consistency: "!operation.strong && operation.model != 'sequential'"
       answer: Eventual
@@ -179,11 +188,13 @@
       is: size(operation.copied) > 0 || !(operation.consistency in ['linearizable', 'none']) && size(operation.writes) == 0
 
 - table: partition
-  question: partition
+  title: Behavior in a partition
+  question: partitions
   subject: operation
   for: operation.consistency != 'none' && !operation.background
   options:
     - id: refuse
+      title: Refuse (CP)
       only_if: >-
         operation.on_partition == 'refuse' || operation.consistency == 'server-copy' ||
         operation.offline && operation.writes.exists(i, i.authority == 'server-confirms') ||
@@ -211,6 +222,7 @@
       sources: [{cite: gl02}, {cite: gl12}]
 
     - id: home
+      title: Continue in the home region
       only_if: operation.consistency == 'linearizable'
       implements: [{on_partition: "!operation.items.exists(i, i.group.across_regions || i.group.recovery == 'asynchronous' && i.group.automatic)"}]
       answer: Continue at the item's home; reject elsewhere
@@ -218,6 +230,7 @@
       sources: [{cite: gl12}]
 
     - id: local-first
+      title: Local first
       only_if: operation.offline
       implements: [on_partition, availability]
       answer: "AP: local first"
@@ -226,6 +239,7 @@
       sources: [{cite: terry94}]
 
     - id: copy
+      title: Continue from a copy
       only_if: size(operation.writes) == 0
       implements: [{on_partition: "!operation.copy_barred"}]
       answer:
@@ -258,12 +272,14 @@
       sources: [{cite: gl12}]
 
     - id: buffer
+      title: Buffer the writes
       only_if: operation.writes.all(i, i.relaxed && i.has_current_value)
       answer: Clients buffer or drop writes when cut off
       because: some loss is allowed
       sources: [{cite: gl12}]
 
     - id: merge
+      title: Continue and merge (AP)
       implements: [{on_partition: "!operation.writes.exists(i, i.at_edge)"}]
       answer:
         - {if: "operation.writes.exists(i, i.authority == 'escrow')", say: "AP within the local share"}
@@ -345,7 +361,7 @@
   sources: [{cite: chubby06}]
 
 - note: consistency-against-partition
-  question: partition
+  question: partitions
   subject: operation
   for: operation.continues && operation.partition in ['refuse', 'buffer'] && !operation.offline && operation.remote
   gives_up: [on_partition]
@@ -367,7 +383,7 @@
   sources: [{cite: gl02}]
 
 - note: residency-against-partition
-  question: partition
+  question: partitions
   subject: operation
   for: operation.continues && operation.copy_barred && !operation.offline && !(operation.partition in ['refuse', 'buffer'])
   gives_up: [on_partition]
@@ -378,7 +394,7 @@
   sources: [{cite: gl12}]
 
 - note: partition-inside-region
-  question: partition
+  question: partitions
   subject: operation
   for: operation.continues && operation.partition == 'refuse' && !operation.offline && !operation.remote
   rank: 50
@@ -452,7 +468,7 @@
   conflict: "**`staleness: 0s` for {subject}.** It reads {operation.copied}, which can lag. Read the source at a single leader, or allow a bound."
 
 - note: staleness-against-outage
-  question: partition
+  question: partitions
   subject: operation
   for: operation.continues && operation.uses_copy && system.outage > operation.staleness && (operation.offline || operation.remote)
   gives_up: [staleness]
@@ -463,7 +479,7 @@
   sources: [{cite: gl12}]
 
 - note: call-while-offline
-  question: partition
+  question: partitions
   subject: call
   for: call.operation.offline && call.purpose in ['read', 'participant', 'effect']
   rank: 70

@@ -37,11 +37,13 @@
           - lock.instances > 9.0 && lock.calls.all(c, c.purpose == 'read') && lock.items.all(i, !i.precious) && lock.operations.all(o, !o.exactly_once)
 
 - table: election
+  title: Leader election
   question: election
   subject: lock
   figures: [ttl, renewal, recovery_time]
   options:
     - id: log-position
+      title: The log's order
       only_if: system.byzantine && (lock.is_declared || lock.acts)
       answer: None; any member may submit the work
       because: a cheating holder could keep a lease forever
@@ -52,9 +54,11 @@
       sources: [{cite: pbft99}]
 
     - id: unneeded
+      title: No election
       only_if: "!lock.is_declared && (lock.runs_everywhere || !lock.acts && lock.items.all(i, i.authority != 'derived'))"
 
     - id: newest-result
+      title: The newest result wins
       only_if: "!lock.is_declared && !lock.acts"
       answer: None; keep the newest result
       because: a second run only wastes work
@@ -62,6 +66,7 @@
       sources: [{cite: klep16}]
 
     - id: redundant-runs
+      title: Redundant runs
       only_if:
         - "!lock.is_declared && lock.items.all(i, !i.primary)"
         - lock.calls.all(c, c.purpose == 'read' || c.outcome == 'same-key' && c.purpose != 'command')
@@ -73,6 +78,7 @@
       sources: [{cite: sre16}]
 
     - id: claim
+      title: A claim for each run
       only_if: "!lock.is_declared"
       unless:
         - {if: lock.period < 60.0, fact: "it runs every {time(lock.period)}"}
@@ -103,6 +109,7 @@
       sources: [{cite: sre16}, {cite: klep16}]
 
     - id: lease
+      title: A lease without fencing
       only_if: lock.purpose == 'efficiency'
       answer: A lease of {time(lock.ttl)}
       because: a second holder only wastes work
@@ -111,6 +118,8 @@
       sources: [{cite: gray89}, {cite: klep16}]
 
     - id: database-lease
+      title: A fenced lease in the database
+      benchmark: {topic: leader-election, harm: violation}
       only_if: size(merged([lock.items.filter(i, i.primary).map(i, i.group)])) == 1
       unless:
         - if: lock.items.exists(i, i.primary && (i.authority != 'leader' || i.beyond_one_leader))
@@ -145,6 +154,8 @@
       sources: [{cite: klep16}, {cite: chubby06}]
 
     - id: consensus-lease
+      title: A fenced lease in etcd or ZooKeeper
+      benchmark: {topic: leader-election, harm: violation}
       answer: A lease of {time(lock.ttl)} in etcd or ZooKeeper, with a fencing token
       because: [{if: "size(merged([lock.items.filter(i, i.primary).map(i, i.group)])) != 1", say: no single database holds what it protects}]
       rank: 82

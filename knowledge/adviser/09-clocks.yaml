@@ -1,11 +1,13 @@
 # Clocks and ordering.
 
 - table: clock
+  title: Clocks
   question: clocks
   subject: item
   for: item.merges && !(item.merge in ['counter', 'set', 'sequence', 'reject'] && !item.operations.exists(o, o.causal))
   options:
     - id: origin-sequence
+      title: Sequence numbers of each origin
       only_if:
         - item.merge == 'union' && !(item.class in ['messages', 'comments']) && !item.operations.exists(o, o.causal)
         - item.at_edge || item.class in ['telemetry', 'analytics']
@@ -18,6 +20,7 @@
       sources: [{cite: lamport78}]
 
     - id: hybrid
+      title: A hybrid logical clock
       unless:
         - {if: "item.merge in ['siblings', 'fields']", fact: concurrent writes must be detected}
         - {if: "item.operations.exists(o, o.causal)", fact: causal order}
@@ -36,6 +39,7 @@
       sources: [{cite: hlc14}]
 
     - id: version-vectors
+      title: Version vectors
       answer:
         - {if: "item.merge in ['union', 'last-writer-wins']", say: "Version vectors for causality, and a hybrid logical clock to sort"}
         - say: Version vectors
@@ -51,6 +55,7 @@
       sources: [{cite: parker83}, {cite: mattern89}]
 
 - table: order
+  title: Ordering
   question: clocks
   subject: operation
   for:
@@ -58,6 +63,7 @@
     - size(operation.writes) > 0 || operation.trigger == 'message' || size(operation.events) > 0
   options:
     - id: after-merge
+      title: The order after the merge
       only_if: operation.writes.exists(i, i.merges && i.clock != 'origin-sequence') || operation.offline && operation.ordering == 'total'
       gives_up: [ordering]
       rank: 80
@@ -67,6 +73,7 @@
       sources: [{cite: hadz94}]
 
     - id: sender-sequence
+      title: The sender's sequence numbers
       only_if:
         any:
           - operation.offline || operation.trigger == 'webhook'
@@ -85,6 +92,7 @@
       sources: [{cite: lamport78}]
 
     - id: leader-sequence
+      title: The leader's sequence numbers
       implements: [ordering]
       answer:
         - {if: "operation.ordering == 'total'", say: Sequence numbers from one log}

@@ -43,12 +43,14 @@
       is: cluster.timeout + cluster.rounds * cluster.interval
 
 - table: detector
+  title: Failure detector
   question: detection
   subject: cluster
   for: cluster.is_declared || intersects(system.asked, ['heartbeat', 'phi-accrual', 'gossip'])
   figures: [interval, timeout, detection_time, target]
   options:
     - id: heartbeats
+      title: Heartbeats
       unless:
         - {if: "cluster.method == 'phi-accrual'", fact: "`method: phi-accrual`"}
         - {if: "cluster.method in ['gossip', 'swim']", fact: "`method: {cluster.method}`"}
@@ -69,6 +71,8 @@
       sources: [{cite: ct96}, {cite: chent02}]
 
     - id: phi-accrual
+      title: Phi accrual
+      benchmark: {topic: failure-detection, harm: overload}
       only_if: "!cluster.gossips"
       answer: Phi accrual over heartbeats every {time(cluster.interval)}; dead after {time(cluster.timeout)} at the latest
       rank: 78
@@ -80,6 +84,8 @@
       sources: [{cite: phi04}]
 
     - id: gossip
+      title: Gossip
+      benchmark: {topic: failure-detection, harm: overload}
       answer: SWIM gossip every {time(cluster.interval)}; dead after {time(cluster.timeout)} of suspicion
       rank: 78
       lead: "No detector can tell dead from slow: watch {subject} with SWIM gossip, and make a wrong verdict harmless."

@@ -69,6 +69,19 @@
     [availability-slo-missed, estimate-below-the-target, latency-slo-missed, slower-than-the-target,
      budget-exceeded, restore-never-tested]
 
+# An option of rank 0 about the system answers a failure only if no decision does.
+- note: general-failures
+  subject: system
+  failures:
+    partition: A client that cannot reach the system gets a timeout, and must treat the outcome as unknown.
+    leader: No leader is replaced. A failed process restarts, and its requests fail meanwhile.
+    lost-message: The caller times out without knowing the outcome. It may retry only what is safe to repeat.
+    duplicate: No operation is stated to be repeated. Give a write an idempotency key before you add a retry.
+    slow-node: Give each call a timeout, so that a slow node cannot hold its callers.
+    clock-drift: No decision orders anything by wall clocks. Measure each timeout on a monotonic clock.
+    new-node: A new node copies the current state, and serves requests only once it has caught up.
+    restart: Each store recovers what it had flushed to disk. Clients reconnect with backoff and jitter.
+
 - note: nothing-to-decide
   subject: system
   for: system.operations.all(o, size(o.items) == 0 && size(o.calls) == 0)

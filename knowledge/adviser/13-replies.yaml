@@ -1,7 +1,7 @@
 # One sentence for each standard term in the user's `problem` or `summary`. The question with the most replies leads the report.
 
 - note: reply-cap
-  question: partition
+  question: partitions
   subject: system
   for: "'cap' in system.asked"
   reply: "**CAP** is a choice for each operation, and applies only during a partition."

@@ -86,6 +86,7 @@
   subject: group
   edits:
     - items: group.items
+      if: size(each.stores) == 0
       set: {data: {"{each}": {store: "+{group.items[0]}-db"}}}
     - if: "!group.has_own_layout"
       set: {stores: {"+{group.items[0]}-db": {product: sql, replicas: "{group.spread}", replication: raft}}}

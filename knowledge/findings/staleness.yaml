@@ -220,6 +220,11 @@
       o.reads.all(d, d.stores.exists(s, s.role != 'cache'))))
     strict: users.filter(o, known(o.requirements.staleness) && ttl > o.requirements.staleness)
     limit: times(duration('1s'), min_of(strict.map(o, seconds(o.requirements.staleness))))
+    cached: store.readers.filter(o, known(o.reads_from) && o.reads_from == 'cache')
+    needs_current: cached.exists(o, o.needs.coordination)
+    needs_latest: needs_current || cached.exists(o, known(o.requirements.staleness) && o.requirements.staleness == duration('0s'))
+    needs_own_writes: cached.exists(o, 'read-your-writes' in o.needs.session)
+    changes_later: store.data.exists(d, d.writers.exists(o, size(o.consumes) > 0))
   when:
     - store.role == 'cache'
     - users.exists(o, ttl > o.requirements.staleness)
@@ -233,12 +238,12 @@
     Without invalidation, only the TTL limits how stale a cache hit can be. If the entry came from a lagging source, it
     is older still.
   instead:
-    - if: "'caching' in store.decided && store.decided['caching'] == 'expiry'"
+    - if: "!needs_latest && !needs_own_writes"
       say: >-
         Set the {store.name} TTL to {times(limit, 0.5)}. The TTL plus any replication lag behind the cache must stay
         below {limit}.
       edit: ".cache.ttl: {times(limit, 0.5)}"
-    - if: "'caching' in store.decided && store.decided['caching'] == 'invalidate-before-ack'"
+    - if: "!needs_current && !(needs_own_writes && changes_later)"
       say: Delete the entry from {store.name} before acknowledging a write, and keep the TTL as a safety net.
       edit: ".cache.invalidation: before-ack"
     - say: >-

@@ -15,10 +15,10 @@ package struct Analysis: Sendable {
     let options: AnalysisOptions
     let operations: [OperationAnalysis]
     let dataNeeds: [Needs]
-    var decisions: [Decision]
+
     var findings: [Finding]
-    let suppressed: [Finding]
-    let commentWarnings: [Diagnostic]
+    var suppressed: [Finding]
+    var commentWarnings: [Diagnostic]
     let numbers: SystemNumbers
     var clashes: [FeasibilityConflict]
     let verification: VerificationReport
@@ -27,8 +27,11 @@ package struct Analysis: Sendable {
     let failureEffects: FailureEffects
     let lazyRequirements: Once<RequirementResults>
     let lazyBlueprints: Once<Result<[BlueprintDesign], DiagnosticError>>
+    /// It also applies to the analyses of edited specs, so that they can be compared.
+    var selection: FindingSelection?
     // These results are computed on first use, because most output formats omit them.
     var lazyConflictRoots = Once { [String: [Finding]]() }
+    var lazyApproachChoices = Once { [ApproachChoice]() }
     var lazyQuestions = Once { [Question]() }
     var lazyAssumptions = Once { [Assumption]() }
   }
@@ -56,10 +59,8 @@ package struct Analysis: Sendable {
   package var operations: [OperationAnalysis] { storage.results.operations }
   /// The requirements of each data item, indexed like `facts.all(.data)`.
   package var dataNeeds: [Needs] { storage.results.dataNeeds }
-  /// The highest-rated option for each decision topic and each subject that the topic applies to.
-  /// The designer tries that option first, but reports show the option that the recommended design
-  /// uses.
-  package var decisions: [Decision] { storage.results.decisions }
+  /// The choice for each approach topic and each subject that it applies to, by kind of subject.
+  package var approachChoices: [ApproachChoice] { storage.results.lazyApproachChoices.value }
   /// Sorted by importance, with accepted risks last.
   package var findings: [Finding] { storage.results.findings }
   /// The findings that `options.rules` or an ignore comment removed from `findings`.

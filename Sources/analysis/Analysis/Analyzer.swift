@@ -89,8 +89,7 @@ package struct Analyzer: Sendable {
       description, file: file, knowledge: knowledge, simulations: simulations
     ).build()
     let (operations, dataNeeds) = fillNeeds(facts)
-    let (decisions, decisionQuestions) = isQuick ? ([], []) : decide(facts)
-    let conflicts = findConflicts(facts, operations, decisions)
+    let conflicts = findConflicts(facts, operations)
 
     var pipeline = FindingPipeline(description, facts, knowledge, options)
     let ruleQuestions = pipeline.evaluateRules()
@@ -110,7 +109,7 @@ package struct Analyzer: Sendable {
 
     let results = Analysis.Results(
       description: description, facts: facts, knowledge: knowledge, options: options,
-      operations: operations, dataNeeds: dataNeeds, decisions: isFull ? decisions : [],
+      operations: operations, dataNeeds: dataNeeds,
       findings: findings, suppressed: suppressed, commentWarnings: commentWarnings,
       numbers: numbers, clashes: conflicts, verification: verification, outlines: pipeline.outlines,
       outlined: pipeline.outlined,
@@ -119,7 +118,7 @@ package struct Analyzer: Sendable {
       lazyBlueprints: Once {
         Result { () throws(DiagnosticError) in try BlueprintDesign.all(in: facts, knowledge) }
       })
-    return Analysis(isFull ? completing(results, open: ruleQuestions + decisionQuestions) : results)
+    return Analysis(isFull ? completing(results, open: ruleQuestions) : results)
   }
 
   private func assumedClients(of graph: Graph, in file: SourceFile, _ options: AnalysisOptions)
@@ -133,6 +132,14 @@ package struct Analyzer: Sendable {
     var complete = results
     complete.clashes = results.clashes.following(results.findings)
     complete.lazyConflictRoots = Once { results.findings.conflictRoots }
+    complete.lazyApproachChoices = Once {
+      SubjectKind.allCases.flatMap { kind in
+        let topics = knowledge.approaches.filter { $0.subject == kind }
+        return results.facts.all(kind).flatMap { subject in
+          topics.compactMap { ApproachChoice($0, for: subject, in: results.facts) }
+        }
+      }
+    }
     complete.lazyQuestions = Once { questions(about: results, open: open) }
     complete.lazyAssumptions = Once { assumptions(of: results) }
     return complete

@@ -45,17 +45,6 @@ package struct AnswersFile: Sendable {
   {
     var edit = try YAMLEdit(file ?? Self.empty(name))
     for change in changes {
-      if case .move(let id, let key, _) = change {
-        // A concurrent run may have moved the entry already.
-        let pairs = edit.root.value(spelled: "answers")?.pairs ?? []
-        guard let pair = pairs.first(where: { $0.key.scalarText == key }),
-          !pairs.contains(where: { $0.key.scalarText == id })
-        else { continue }
-        var bytes = edit.file.bytes
-        bytes.replaceSubrange(
-          Int(pair.key.span.start)..<Int(pair.key.span.end), with: YAMLText.scalar(id).utf8)
-        edit = try YAMLEdit(SourceFile(name: edit.file.name, bytes: bytes))
-      }
       for (path, value) in change.edits {
         var node: YAMLNode? = edit.root
         let written = path.map { key in
@@ -94,14 +83,12 @@ package enum AnswerChange: Hashable, Sendable {
   case due(id: String, CalendarDate?)
   /// Removes the answer.
   case clearAnswer(id: String)
-  /// Moves the entry that is stored under another key, with its comments and unknown keys.
-  case move(id: String, from: String, AnswerBasis?)
 
   /// The question's ID.
   package var id: String {
     switch self {
     case .answer(let id, _, _, _), .note(let id, _), .owner(let id, _), .due(let id, _),
-      .clearAnswer(let id), .question(let id, _), .move(let id, _, _):
+      .clearAnswer(let id), .question(let id, _):
       id
     }
   }
@@ -117,10 +104,6 @@ package enum AnswerChange: Hashable, Sendable {
     case .owner(_, let owner): given.owner = owner
     case .due(_, let due): given.due = due
     case .clearAnswer: (given.answer, given.answered, given.basis) = (nil, nil, nil)
-    case .move(_, let key, let basis):
-      guard answers[id] == nil, let moved = answers.removeValue(forKey: key) else { return }
-      given = moved
-      given.basis = basis
     }
     answers[id] = given
   }
@@ -147,8 +130,6 @@ package enum AnswerChange: Hashable, Sendable {
     case .note(_, let note): return [(entry + ["note"], text(note))]
     case .owner(_, let owner): return [(entry + ["owner"], text(owner))]
     case .due(_, let due): return [(entry + ["due"], text(due?.description))]
-    case .move(_, let key, let basis):
-      return [(["relies_on", key], nil), (["relies_on", id], basis?.yaml)]
     case .clearAnswer:
       return [
         (entry + ["answer"], nil), (entry + ["answered"], nil), (["rests_on", id], nil),

@@ -15,8 +15,8 @@ package struct ChecklistEntry: Sendable {
   package private(set) var isOverdue = false
 
   init(_ question: ChecklistQuestion, _ given: GivenAnswer?, today: CalendarDate?) {
-    // The recorded facts of an entry under another key are not those of this question.
-    let basis = question.isAsked && question.storedKey == nil ? given?.basis : nil
+
+    let basis = question.isAsked ? given?.basis : nil
     (self.question, self.given) = (question, given)
     changes = basis?.changes(to: question.dependencies) ?? []
     if let due = given?.due, let today {

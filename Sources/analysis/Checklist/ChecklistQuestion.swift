@@ -6,7 +6,7 @@ import SystemModel
 package struct ChecklistQuestion: Sendable {
   /// Where a question comes from, in order of precedence.
   package enum Origin: Comparable, Sendable {
-    /// A finding to verify, the condition of a result, or a step to implement.
+    /// A finding to verify, the condition of a result, or a part of the advice.
     case report
     /// A safeguard that the spec does not mention.
     case safeguard
@@ -25,8 +25,14 @@ package struct ChecklistQuestion: Sendable {
     /// The value that records "no".
     package let denial: String?
 
-    package init(keys: [SpecEdit], example: String?, denial: String?) {
+    /// For an open choice, the keys that record "no".
+    package let alternative: [SpecEdit]
+
+    package init(
+      keys: [SpecEdit], example: String? = nil, denial: String? = nil, alternative: [SpecEdit] = []
+    ) {
       (self.keys, self.example, self.denial) = (keys, example, denial)
+      self.alternative = alternative
     }
   }
 
@@ -43,8 +49,6 @@ package struct ChecklistQuestion: Sendable {
   package var item: String?
   /// The fingerprints of the findings that depend on the answer.
   package var findings: [String] = []
-  /// The number of the proposal's step that the question is about.
-  package var step: Int?
   package var declaration: Declaration?
   /// The game days for the question's part, or else those of its item.
   package var exercises: [PreparedExercise] = []
@@ -54,8 +58,6 @@ package struct ChecklistQuestion: Sendable {
   package var shown: ChecklistAnswer?
   /// Whether "no" or "partly" calls for work. It does not once the spec shows that the gap is closed.
   package var canBeGap = true
-  /// The key of the answer in the file, if that is not the ID.
-  package var storedKey: String?
 
   package init(
     id: String, origin: Origin, severity: Severity, title: String, text: String, otherwise: String

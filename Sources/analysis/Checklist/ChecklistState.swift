@@ -19,7 +19,7 @@ package struct ChecklistState: Sendable {
     _ questions: [ChecklistQuestion], items: [PreparedItem], answers: [String: GivenAnswer],
     today: CalendarDate?
   ) {
-    let entries = questions.map { ChecklistEntry($0, answers[$0.storedKey ?? $0.id], today: today) }
+    let entries = questions.map { ChecklistEntry($0, answers[$0.id], today: today) }
     self.questions = entries.filter { $0.question.origin != .gone }
     withoutQuestion = entries.filter { $0.question.origin == .gone }
     self.today = today
@@ -72,14 +72,6 @@ package struct ChecklistState: Sendable {
     return all.filter(isFirst) + all.filter { !isFirst($0) && isIncluded($0) }
   }
 
-  /// The changes that move each entry under another key to the ID of its question. They precede any
-  /// other change to the file.
-  package var moves: [AnswerChange] {
-    questions.compactMap { entry in
-      let basis = entry.answer.map { _ in AnswerBasis(entry.question.dependencies) }
-      return entry.question.storedKey.map { .move(id: entry.id, from: $0, basis) }
-    }
-  }
 }
 
 /// A state of a checklist entry that can make the `checklist` command fail.

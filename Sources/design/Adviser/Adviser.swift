@@ -14,11 +14,12 @@ package struct Adviser {
   private var decisions: [Decision] = []
 
   /// - Throws: If an expression of the tables has no value for this spec.
-  package static func advise(_ facts: FactBase, by tables: Tables) throws(DiagnosticError) -> Advice
+  package static func advise(_ facts: FactBase, by tables: Tables) throws(DiagnosticError)
+    -> SystemAdvice
   {
     var adviser = Adviser(subjects: Subjects(facts, types: tables.types))
     for stage in tables.stages { try adviser.run(stage) }
-    return Advice(decisions: adviser.decisions, subjects: adviser.subjects)
+    return SystemAdvice(decisions: adviser.decisions, subjects: adviser.subjects)
   }
 
   private mutating func run(_ stage: Stage) throws(DiagnosticError) {

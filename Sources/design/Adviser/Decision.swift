@@ -1,15 +1,16 @@
+import Knowledge
 import Expressions
 import SystemModel
 
 /// The answer to one question about one subject. It has no text.
 package struct Decision: Sendable {
-  let table: Table
-  let choice: Option
+  package let table: Table
+  package let choice: Option
   let traits: Traits
   /// The simpler options that were meant for the subject, each with the fact that ruled it out.
-  let objections: [(option: String, fact: TextTemplate)]
+  package let objections: [(option: String, fact: TextTemplate)]
   /// The fork, if an unknown fact could change the decision.
-  let fork: Option.Fork?
+  package let fork: Option.Fork?
   package let implements: [RequirementKind]
   package let givesUp: [RequirementKind]
   /// The rules that report what its text says that it gives up or does not cover.
@@ -24,7 +25,7 @@ package struct Decision: Sendable {
   }
 
   package var topic: String { table.id }
-  package var question: Question? { table.question }
+  package var question: DesignTopic? { table.question }
   package var option: String { choice.id }
   package var ruledOut: [String] { objections.map(\.option) }
   /// The spec key that would settle the fork, if there is one.
@@ -39,6 +40,10 @@ package struct Decision: Sendable {
     Dictionary(uniqueKeysWithValues: table.figures.map { ($0, traits.number($0)) })
   }
 
+  package var isAboutSystem: Bool { table.subject == .system }
+  /// The names of what the report calls the subject.
+  package var subjects: [String] { isAboutSystem ? ["system"] : label.map(\.path) }
+
   /// What the report calls the subject.
   var label: [Traits] {
     switch table.subject {
@@ -50,7 +55,7 @@ package struct Decision: Sendable {
 }
 
 /// What the adviser has decided about one spec.
-package struct Advice: Sendable {
+package struct SystemAdvice: Sendable {
   package let decisions: [Decision]
   let subjects: Subjects
 
@@ -61,7 +66,8 @@ package struct Advice: Sendable {
   package var unaddressedKeys: [[String]] { StatedKeys.unaddressed(in: subjects.graph.description) }
 
   /// Renders one of a decision's texts as Markdown.
-  func text(_ template: TextTemplate, of decision: Decision, naming subject: String = "") -> String
+  package func text(_ template: TextTemplate, of decision: Decision, naming subject: String = "")
+    -> String
   {
     template.render(bindings(of: decision, naming: subject), format: TableFunctions.text)
   }

@@ -16,7 +16,7 @@ package struct RequirementCoverage: Sendable {
   /// The decisions that implement it, or the conflicts that give it up.
   package let decisions: [Decision]
 
-  static func all(in advice: Advice) -> [RequirementCoverage] {
+  static func all(in advice: SystemAdvice) -> [RequirementCoverage] {
     var (byOperation, byItem): ([String: [Decision]], [String: [Decision]]) = ([:], [:])
     var givenUp: [String: [Decision]] = [:]
     for decision in advice.decisions where decision.table.subject != .system {

@@ -2,12 +2,12 @@ import SystemModel
 
 /// Finds the keys of a spec that the adviser does not read.
 enum StatedKeys {
-  /// The keys that describe the spec rather than the system, and those that `RequirementCoverage`
-  /// reports.
+  /// The keys that describe the spec rather than the system, those that `RequirementCoverage`
+  /// reports, and the stores, which are kept and checked.
   private static let reportedElsewhere = [
     "dsdesign", "system.name", "system.summary", "system.problem", "system.non_goals",
     "system.rationale", "accepted_risks", "unconfirmed", "requirements",
-    "operations.*.requirements", "constraints",
+    "operations.*.requirements", "constraints", "stores",
   ]
 
   /// A pattern covers all keys below it, unless it ends with a dot.
@@ -37,6 +37,14 @@ enum StatedKeys {
     }
     visit(spec.reflected, [], "")
     return found
+  }
+
+  /// The paths of all stated values.
+  static func paths(in spec: SystemDescription) -> [[String]] {
+    func paths(_ value: FieldValue, _ path: [String]) -> [[String]] {
+      [path] + children(of: value).flatMap { key, _, child in paths(child, path + [key]) }
+    }
+    return paths(spec.reflected, [])
   }
 
   private static func children(of value: FieldValue) -> [(String, part: String, FieldValue)] {

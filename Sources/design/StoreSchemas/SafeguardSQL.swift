@@ -71,7 +71,7 @@ package struct SafeguardSQL {
     }
     guard keys.last == "guard", let item else { return nil }
     var names = Names()
-    let rows = ItemTable(item, choices: [], names: &names)
+    let rows = ItemTable(item, names: &names)
     let table = dialect.quoted(rows.name)
     switch GuardKind(rawValue: value) {
     case .rowLock:

@@ -20,18 +20,17 @@ package struct StoreSchema {
   /// A message for each collision in which different names in the spec map to the same identifier.
   package var conflicts: [String] { script == nil && layout == nil ? [] : model.conflicts }
 
-  package init(_ store: StoreNode, in graph: Graph, choices: [TargetDesign.Choice] = []) {
-    model = StoreModel(store, in: graph, choices: choices)
+  package init(_ store: StoreNode, in graph: Graph) {
+    model = StoreModel(store, in: graph)
     output = Output(store)
   }
 
   /// The schemas of a design's stores, apart from those that hold neither data nor events.
   package static func all(of target: TargetDesign) -> [StoreSchema] {
     let graph = target.analysis.facts.graph
-    let choices = target.choices.filter { $0.outline == nil } + target.score.outlines
     return graph.stores.filter { !$0.data.isEmpty || !$0.messaging.isEmpty }.map {
-      var schema = StoreSchema($0, in: graph, choices: choices)
-      schema.blueprints = target.blueprints.filter { $0.stores.contains(schema.name) }
+      var schema = StoreSchema($0, in: graph)
+      schema.blueprints = target.analysis.blueprints.filter { $0.stores.contains(schema.name) }
       return schema
     }
   }

@@ -16,7 +16,8 @@ extension AgentTool {
     purpose: """
       Analyzes a spec. Returns a summary: a verdict, the findings ranked by importance with their \
       fixes, each store's pitfalls and defaults, the guarantees that each operation gets, the \
-      effect of each failure, the assumptions made, and questions for the team.
+      effect of each failure, the assumptions made, and questions for the team. For a spec without \
+      stores, returns the advice.
       """,
     parameters: Parameter.specInput
   ) { arguments, workspace in
@@ -28,6 +29,11 @@ extension AgentTool {
       "warnings": .string(result.warnings.text),
     ]
     for member in digest.summaryPage.members { data[member.key] = member.value }
+    if result.presented.proposal != nil {
+      // A result truncates long strings, so each line is its own string.
+      let report = try result.report(options: .init(evidence: .none))
+      data["advice"] = .texts(report.split(separator: "\n").dropFirst(2).map(String.init))
+    }
     data["traps_of_fixes"] = workspace.fixPitfalls(of: digest.recommendations)
     var next = [
       NextCall(

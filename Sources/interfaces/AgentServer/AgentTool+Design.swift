@@ -41,10 +41,11 @@ extension AgentTool {
         data: ["stores": .array(stores), "notes": .string(design.notes.markdown)])
     }
     var data = JSONObject(design.sections.json.members.map { (key: $0.key, value: $0.value) })
+    data["conflicts"] = .texts(design.relaxed)
     data["comparison"] = .string(design.notes.request)
     return ToolResult(
       guide: "The target declares safeguards that must still be built. Tell the user about each "
-        + "relaxed requirement and assumption. Capacity figures are planning figures.",
+        + "conflict and assumption.",
       data: data,
       next: [
         NextCall("analyze", ["text": "…"], to: "check the target after you change it"),

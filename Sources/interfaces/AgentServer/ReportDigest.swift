@@ -265,6 +265,6 @@ struct ReportDigest {
 
   private func decision(_ decision: JSONValue) -> String {
     let why = decision.at("reasons").items.first.map { ". \($0.at("text").plainText)" } ?? ""
-    return "\(decision.at("topic").plainText): \(decision.at("option").plainText)\(why)"
+    return "\(decision.at("topic").plainText): \(decision.at("title").plainText)\(why)"
   }
 }

@@ -20,7 +20,7 @@ extension AnalysisResult {
   ) throws(DiagnosticError) -> ReportedOptions {
     let (results, names) = ([self] + alternatives, Self.names(of: paths).map(MarkdownText.code))
     let shared = SharedRequirements(results.map(\.analysis))
-    var designs: [ScoredDesign] = []
+    var designs: [ComparedDesign] = []
     var notes: [String] = []
     for (index, result) in results.enumerated() {
       let edits = shared.edits(for: index)
@@ -28,7 +28,7 @@ extension AnalysisResult {
         edits.isEmpty ? nil : SpecEditor(result.analysis.facts.file).applying(edits)?.files
       // If the requirements do not fit this spec, it keeps its own, and a caveat says that they differ.
       let equal = files.flatMap { try? analyze(index, $0) }
-      designs.append(try (equal ?? result).scored())
+      designs.append(try (equal ?? result).compared())
       guard equal != nil else { continue }
       let keys = Phrasing.subjects(edits.map(\.text), limit: 3, style: MarkdownText.code)
       notes.append("\(names[index]) is also judged by \(keys), from another option.")

@@ -1,3 +1,4 @@
+import Adviser
 import Analysis
 import Design
 import Diagnostics
@@ -18,21 +19,42 @@ public struct AnalysisResult: Sendable {
   /// The properties that the model checker examined, each with its result and search bound.
   package var verification: VerificationReport { analysis.verification }
   /// Problems in the spec that did not prevent the analysis.
-  public let warnings: [Diagnostic]
-  private let reports: (stated: Once<Report>, presented: Once<Report>)
+  public internal(set) var warnings: [Diagnostic]
+  private let lazyReport: Once<Report>
+  /// The adviser's tables; `nil` for a spec that is a design, whatever it declares.
+  let tables: Once<Result<Tables, DiagnosticError>>?
 
-  package init(analysis: Analysis, warnings: [Diagnostic]) {
-    (self.analysis, self.warnings) = (analysis, warnings)
-    let stated = Once { Report(analysis, hasSpec: analysis.options.scanFilter == nil) }
-    reports = (stated, Once { stated.value.describingTarget() })
+  /// The result for a design.
+  package init(analysis: Analysis, warnings: [Diagnostic] = []) {
+    (self.analysis, self.warnings, tables) = (analysis, warnings, nil)
+    lazyReport = Once { Report(analysis, hasSpec: analysis.options.scanFilter == nil) }
   }
 
-  /// The report on the spec as written. Its fixes, repair plan and recommended design are computed
-  /// once and shared by all output formats.
-  package var stated: Report { reports.stated.value }
-  /// The report to show the user. For a spec with no architecture yet, it describes the proposed
-  /// design.
-  package var presented: Report { reports.presented.value }
+  /// The result for a user's spec, which gets advice if it has no architecture.
+  ///
+  /// - Throws: If the adviser's tables are needed, and have an error.
+  init(
+    analysis: Analysis, tables: Once<Result<Tables, DiagnosticError>>,
+    warnings: (Analysis) -> [Diagnostic] = { _ in [] }
+  ) throws(DiagnosticError) {
+    let hasSpec = analysis.options.scanFilter == nil
+    let hasOwnTables = hasSpec && analysis.knowledge.adviserFiles.contains { !$0.isTrusted }
+    let proposal =
+      Proposal.isNeeded(for: analysis) ? try Proposal(for: analysis, by: tables.value.get()) : nil
+    let guidance =
+      proposal == nil && hasOwnTables
+      ? try Adviser.advise(analysis.facts, by: tables.value.get()) : nil
+    let spec = proposal?.spec ?? analysis
+    (self.analysis, self.warnings, self.tables) = (spec, warnings(spec), tables)
+    lazyReport = Once {
+      Report(spec, hasSpec: hasSpec, proposal: proposal, guidance: guidance) {
+        try? tables.value.get()
+      }
+    }
+  }
+
+  /// The report, whose fixes, plan and target are computed once and shared by all output formats.
+  package var presented: Report { lazyReport.value }
 
   /// The findings, with the most important first and the accepted risks last.
   public var findings: [Finding] { analysis.findings }
@@ -43,7 +65,7 @@ public struct AnalysisResult: Sendable {
 
   /// The first sentences of the report, in Markdown.
   public var verdict: String {
-    (Designer.needsProposal(analysis) ? presented : stated).result().verdict.value.headline.value
+    presented.result().verdict.value.headline.value
       .markdown
   }
 
@@ -73,16 +95,15 @@ public struct AnalysisResult: Sendable {
   package func reportPieces(
     _ format: ReportFormat, options: ReportOptions, triage: Triage
   ) throws -> any Sequence<String> {
-    var report = stated
+    var report = presented
     if [.markdown, .json, .html].contains(format) {
-      report = presented
       report.evidence = EvidenceSource(report).evidence(
         options, counterexamplesOf: format == .json ? analysis : nil)
     }
     return try pieces(of: report, format, options: options, triage: triage)
   }
 
-  /// Renders `report`, which must already contain any recommended design and simulation evidence
+  /// Renders `report`, which must already contain the simulation evidence
   /// that `format` shows.
   func pieces(of report: Report, _ format: ReportFormat, options: ReportOptions, triage: Triage)
     throws -> any Sequence<String>
@@ -108,10 +129,7 @@ public struct AnalysisResult: Sendable {
   package func jsonReport(_ report: Report, baseline: JSONValue? = nil, withFixes: Bool = true)
     -> JSONReport
   {
-    var written = report.isProposal ? stated.besideProposal : nil
-    written?.evidence.counterexamples = report.evidence.counterexamples
-    return JSONReport(
-      report.result(), written: written?.result(), baseline: baseline, withFixes: withFixes)
+    JSONReport(report.result(), baseline: baseline, withFixes: withFixes)
   }
 
   /// Returns the result as if it had been read from a saved JSON report. Designs are compared in

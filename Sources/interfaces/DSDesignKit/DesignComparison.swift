@@ -12,46 +12,43 @@ public struct DesignComparison: Sendable {
 
   /// The figures of one design. Its texts are plain text.
   public struct Summary: Sendable {
-    let design: ScoredDesign
+    let design: ComparedDesign
 
     /// The analysis of the spec, or of the design proposed for it if it has no architecture.
     package var analysis: Analysis { design.analysis }
-    /// The flaws that make the design unacceptable, followed by its other high-severity findings.
+    /// The open findings of high severity.
     public var problems: [String] { design.problems.map(MarkdownText.plain) }
     /// The requirements that the design misses, each with its reason.
-    public var missed: [String] {
-      design.score.shortfalls.filter(\.isNotMet).map {
-        MarkdownText.plain(MarkdownText.sentence($0.clause))
-      }
-    }
+    public var missed: [String] { design.missed.map(MarkdownText.plain) }
     /// The estimated p99 latency of each request, by the name of its operation.
     public var p99Milliseconds: [String: Double] {
       Dictionary(design.latencies.map { ($0.operation, $0.milliseconds) }) { $1 }
         .compactMapValues(\.self)
     }
-    /// The estimated cost at list prices.
+    /// The estimated cost at list prices; `0...0` if the spec declares no products.
     public var dollarsPerMonth: ClosedRange<Double> {
-      let (low, high) = CostEstimate.range(design.score.cost.total)
+      guard design.isPriced else { return 0...0 }
+      let (low, high) = CostEstimate.range(design.cost.total)
       return low...high
     }
     /// The number of kinds of server to run, including routers and coordinators.
-    public var parts: Int { design.score.cost.parts }
+    public var parts: Int { design.cost.parts }
   }
 
-  package let scores: ScoreComparison
+  package let pair: DesignPair
 
   /// The first design.
-  public var old: Summary { Summary(design: scores.old) }
+  public var old: Summary { Summary(design: pair.old) }
   /// The second design.
-  public var new: Summary { Summary(design: scores.new) }
+  public var new: Summary { Summary(design: pair.new) }
   /// The better design, or `nil` if the choice is a trade-off.
-  public var preferred: Side? { scores.reported.preferred.flatMap(Side.init) }
+  public var preferred: Side? { pair.reported.preferred.flatMap(Side.init) }
   /// The preference and its reason, as plain text.
-  public var verdict: String { MarkdownText.plain(scores.reported.options.verdict) }
+  public var verdict: String { MarkdownText.plain(pair.reported.options.verdict) }
   /// Plain-text caveats about the comparison, for example that the designs' requirements differ.
-  public var caveats: [String] { scores.reported.options.caveats.map(MarkdownText.plain) }
+  public var caveats: [String] { pair.reported.options.caveats.map(MarkdownText.plain) }
   /// The verdict, the table and the caveats, as `dsdesign diff` prints them.
-  public var markdown: String { scores.reported.markdown() }
+  public var markdown: String { pair.reported.markdown() }
 }
 
 extension AnalysisResult {
@@ -61,19 +58,14 @@ extension AnalysisResult {
   /// - Throws: If a spec has no architecture, and none can be proposed.
   /// - Complexity: Runs several analyses for each proposal.
   public func compare(with new: AnalysisResult) throws(DiagnosticError) -> DesignComparison {
-    DesignComparison(scores: ScoreComparison(from: try scored(), to: try new.scored()))
+    DesignComparison(pair: DesignPair(from: try compared(), to: try new.compared()))
   }
 
   /// The design to compare: the spec itself, or a proposed design if the spec has no architecture.
   ///
   /// - Throws: If the spec has no architecture, and none can be proposed.
-  func scored() throws(DiagnosticError) -> ScoredDesign {
-    guard ScoredDesign.isUnbuilt(analysis) else { return ScoredDesign(analysis) }
-    let target = stated.deployment
-    if let target, target.obstacles.isEmpty { return ScoredDesign(target, of: analysis) }
-    throw DiagnosticError(
-      target?.obstacles.map(MarkdownText.plain).joined(separator: " ")
-        ?? "A proposal needs a spec of at most \(Designer.sizeLimit / 1000) kB.",
-      file: analysis.facts.file.name)
+  func compared() throws(DiagnosticError) -> ComparedDesign {
+    guard presented.proposal != nil else { return ComparedDesign(analysis) }
+    return ComparedDesign(try targetSections().target)
   }
 }

@@ -25,39 +25,46 @@ public struct DesignResult: Sendable {
   public var isChanged: Bool { target.isChanged }
   /// The design in a sentence or two.
   public var summary: String { MarkdownText.plain(sections.summary) }
-  /// One line for each design decision: the part of the system that it concerns, and what to build.
+  /// One line for each product and each step: the part of the system that it concerns, and what to build.
   public var choices: [String] {
-    (sections.storeSteps
-      + target.choices.filter { !$0.steps.isEmpty }.map {
-        "\(MarkdownText.code($0.subject)): \($0.instruction)"
-      })
+    (sections.products + sections.choices.map { "\(MarkdownText.code($0.subject)): \($0.text)" })
       .map(MarkdownText.plain)
   }
-  /// The designs that were rejected, with the reasons.
+  /// The simpler options that the advice rules out, with the reasons.
   public var rejected: [String] { sections.rejected.map(MarkdownText.plain) }
-  /// The requirements that the design gives up, with the reasons.
-  public var relaxed: [String] { sections.relaxations.map(MarkdownText.plain) }
-  /// The conditions under which to reconsider the choice of a store.
-  public var revisit: [String] { sections.revisit.map(MarkdownText.plain) }
-  /// Why no design is possible. The array is empty if there is a design.
-  public var obstacles: [String] { target.obstacles.map(MarkdownText.plain) }
+  /// The conflicts in which the advice gives up a requirement.
+  public var relaxed: [String] { sections.texts(.conflict).map(MarkdownText.plain) }
+  /// What the advised options cost, and when to reconsider them.
+  public var revisit: [String] { sections.texts(.cost).map(MarkdownText.plain) }
+  /// The errors in the templates of the spec's blueprints. If there is one, the design is incomplete.
+  public var obstacles: [String] {
+    analysis.blueprintErrors.map {
+      "A blueprint has an error in \($0.location?.file.name ?? $0.fileName ?? ""): \($0.message)."
+    }
+  }
   /// The findings of medium or higher severity that remain in the recommended design.
   public var openFindings: [Finding] { target.openFindings }
 }
 
 extension AnalysisResult {
-  /// Builds the recommended design by completing the spec and applying the validated fixes for its
-  /// findings.
+  /// Completes a new system's spec with the advice, or applies the plan to an existing system's.
   ///
   /// - Throws: If the spec is too large.
   /// - Complexity: Runs several analyses on each call.
   public func design() throws(DiagnosticError) -> DesignResult {
-    guard let sections = TargetSections(deploying: stated) else {
+    let sections = try targetSections()
+    return DesignResult(target: sections.target, sections: sections, notes: DesignNotes(sections))
+  }
+
+  func targetSections() throws(DiagnosticError) -> TargetSections {
+    if let sections = TargetSections(presented) { return sections }
+    guard TargetDesign.canBeWritten(for: presented.proposal?.source ?? analysis) else {
       throw DiagnosticError(
-        "a design needs a spec of at most \(Designer.sizeLimit / 1000) kB",
+        "a design needs a spec of at most \(TargetDesign.sizeLimit / 1000) kB",
         help: "design one part of the system at a time, or run 'dsdesign fix --all'")
     }
-    return DesignResult(target: sections.target, sections: sections, notes: DesignNotes(sections))
+    throw DiagnosticError(
+      "the advice cannot be written into this spec", file: analysis.facts.file.name)
   }
 
   /// Builds the target design with products added to `constraints.required` and
@@ -71,17 +78,16 @@ extension AnalysisResult {
     guard !required.isEmpty || !excluded.isEmpty else { return try design() }
     let request = try ProductRequest(with: required, without: excluded, for: analysis)
     let constrained = try request.analysis()
-    var result = try AnalysisResult(analysis: constrained, warnings: []).design()
-    result.notes.unmet = request.unmet(by: result.analysis, of: constrained)
-    guard result.notes.unmet.isEmpty, result.target.obstacles.isEmpty else { return result }
-    let free = try design().target
-    guard free.obstacles.isEmpty else {
-      result.notes.lacksBaseline = true
-      return result
+    let advised = try tables.map { tables throws(DiagnosticError) in
+      try AnalysisResult(analysis: constrained, tables: tables)
     }
+    var result = try (advised ?? AnalysisResult(analysis: constrained)).design()
+    result.notes.unmet = request.unmet(by: result.analysis, of: constrained)
+    guard result.notes.unmet.isEmpty else { return result }
+    let free = try design().target
     result.notes.alreadyMet = request.alreadyMet(by: free.analysis)
-    result.notes.comparison = ScoreComparison(
-      from: ScoredDesign(free, of: analysis), to: ScoredDesign(result.target, of: constrained),
+    result.notes.comparison = DesignPair(
+      from: ComparedDesign(free), to: ComparedDesign(result.target),
       titles: ("the unconstrained design", "the design \(request.phrase)"), isSameSpec: true)
     return result
   }

@@ -20,7 +20,7 @@ package struct EvidenceSource {
   package static func sample(seed: UInt64) throws -> EvidenceSource {
     let file = SourceFile(name: "sample.yaml", text: BuiltIn.template("bench/sample.yaml"))
     return EvidenceSource(
-      try Session().analyze([file], options: .init(seed: seed), withChecklist: false).stated)
+      try Session().analyze([file], options: .init(seed: seed), withChecklist: false).presented)
   }
 
   /// The analysis of the user's spec.
@@ -29,12 +29,12 @@ package struct EvidenceSource {
   /// The analysis that the simulations use: that of the proposed design if the spec has no
   /// architecture yet, and otherwise that of the spec.
   package var simulated: Analysis {
-    Designer.needsProposal(analysis) ? report.simulatedProposal ?? analysis : analysis
+    report.proposal?.written?.analysis ?? analysis
   }
 
   /// The analysis of the recommended design.
   package var design: Analysis {
-    report.target.flatMap { $0.isChanged ? $0.analysis : nil } ?? analysis
+    (report.proposal?.written ?? report.target)?.analysis ?? analysis
   }
 
   package func comparisons(depth: EvidenceDepth, withDetails: Bool = false, all: Bool = false)

@@ -97,8 +97,9 @@ public struct ProjectConfiguration: Sendable {
         .warning, "unused ignore: '\(name)' matches no finding", at: rules.locations[name],
         help: "remove it, unless another spec or 'dsdesign scan' needs it")
     }
-    return AnalysisResult(
-      analysis: analysis, warnings: result.warnings + warnings)
+    var result = result
+    result.warnings += warnings
+    return result
   }
 
   /// Returns whether a file belongs to `spec`. If the configuration lists no spec, returns whether

@@ -32,7 +32,7 @@ package struct ScanResult: Sendable {
   package func reportPieces(_ format: ReportFormat, options: ReportOptions, triage: Triage) throws
     -> any Sequence<String>
   {
-    let report = result.stated
+    let report = result.presented
     switch format {
     case .markdown:
       return [ScanReport(report.scan(of: model, isFull: options.detail == .full), model).markdown]

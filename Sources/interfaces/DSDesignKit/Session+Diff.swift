@@ -34,7 +34,7 @@ extension Session {
     (diff.oldName, diff.newName, diff.obstacles) = (old.name, new.name, obstacles)
     diff.isNewProposed = designs[1]?.isProposal == true
     if let old = designs[0], let new = designs[1] {
-      diff.comparison = ScoreComparison(from: old, to: new).reported
+      diff.comparison = DesignPair(from: old, to: new).reported
     }
     guard case .spec(let result) = inputs[1] else { return (diff, []) }
     return (diff, result.warnings)
@@ -44,19 +44,19 @@ extension Session {
   ///
   /// If one input needs a proposed design and has none, both are compared as written. Otherwise,
   /// every guarantee in the other input's design would appear as gained or lost.
-  private func designs(of inputs: [Input]) -> (designs: [ScoredDesign?], obstacles: [String]) {
-    var designs: [ScoredDesign?] = []
+  private func designs(of inputs: [Input]) -> (designs: [ComparedDesign?], obstacles: [String]) {
+    var designs: [ComparedDesign?] = []
     var obstacles: [String] = []
     var isUnequal = false
     for (input, side) in zip(inputs, ["old", "new"]) {
       switch input {
       case .spec(let result):
-        do { designs.append(try result.scored()) } catch {
+        do { designs.append(try result.compared()) } catch {
           let reason = MarkdownText.inline(error.diagnostics[0].message)
           obstacles.append("**The \(side) spec has no design.** \(reason)")
         }
       case .report(let report, let proposal):
-        designs.append(proposal.map { ScoredDesign($0.analysis, isProposal: true) })
+        designs.append(proposal.map { ComparedDesign($0.analysis, isProposal: true) })
         isUnequal =
           isUnequal || proposal == nil && report.document["stores"]?.items?.isEmpty != false
       }
@@ -64,12 +64,12 @@ extension Session {
     return (isUnequal || !obstacles.isEmpty ? [nil, nil] : designs, obstacles)
   }
 
-  private func recorded(_ input: Input, proposed design: ScoredDesign?) throws(DiagnosticError)
+  private func recorded(_ input: Input, proposed design: ComparedDesign?) throws(DiagnosticError)
     -> (report: RecordedReport, suppressed: Set<String>)
   {
     let result: AnalysisResult
     switch (input, design) {
-    case (_, let design?): result = AnalysisResult(analysis: design.analysis, warnings: [])
+    case (_, let design?): result = AnalysisResult(analysis: design.analysis)
     case (.spec(let spec), nil): result = spec
     case (.report(let report, _), nil): return (report, [])
     }

@@ -147,7 +147,7 @@ extension Session {
     if let obstacle = design.obstacles.first {
       throw DiagnosticError(obstacle, file: sources[0].name)
     }
-    let designs = design.target.blueprints.filter { use == nil || $0.name == use }
+    let designs = design.analysis.blueprints.filter { use == nil || $0.name == use }
     guard designs.contains(where: { $0.fit != .outline }) else {
       throw DiagnosticError(
         "the design has only an outline, because its store is not a relational database with row locks",

@@ -1,3 +1,5 @@
+import Adviser
+import Parallel
 import SystemIO
 import Verification
 import Expressions
@@ -70,16 +72,17 @@ public struct Session: Sendable {
     try options.rules.validate(against: knowledge)
     var options = options
     options.budgetCheck = CostEstimate.budgetCheck
+    let tables = Once { Result { () throws(DiagnosticError) in try Tables(knowledge) } }
+    // A spec without stores needs the tables, which can load during the analysis.
+    if spec.stores.isEmpty { Background { _ = tables.value } }
     let analysis = Analyzer(knowledge: knowledge).analyze(
       spec, in: file, options: options)
-    return AnalysisResult(
-      analysis: analysis,
-      warnings: warnings + SettingCheck.diagnostics(spec, in: file, knowledge: knowledge)
+    return try AnalysisResult(analysis: analysis, tables: tables) { analysis in
+      warnings + SettingCheck.diagnostics(spec, in: file, knowledge: knowledge)
         + GuaranteeCheck.diagnostics(spec, in: file, knowledge: knowledge)
         + AcceptedRiskCheck.diagnostics(analysis) + analysis.commentWarnings
-        + analysis.skippedRuleWarnings
-        + analysis.outlines.warnings
-        + Rewrites.warnings(in: knowledge))
+        + analysis.skippedRuleWarnings + analysis.outlines.warnings
+    }
   }
 
   /// Collects the errors and warnings of a spec without producing findings.
@@ -115,7 +118,7 @@ public struct Session: Sendable {
       .note, "this spec has no architecture yet, so its operations are checked without safeguards",
       at: nil,
       help:
-        "to check the proposed design, run `dsdesign design -o target.yaml` and verify that file")
+        "to check the advised design, run `dsdesign design -o target.yaml` and verify that file")
     return (
       Verifier(knowledge: knowledge, stateLimit: stateLimit).verify(spec, facts: facts),
       warnings + SettingCheck.diagnostics(spec, in: file, knowledge: knowledge)

@@ -3,24 +3,15 @@ import YAMLDocument
 
 /// The building blocks of a design, from `knowledge/archetypes.yaml`.
 package struct ArchetypeCatalog: Sendable {
-  /// A technique that can be new to a team.
-  package struct Technique: Sendable {
-    /// The IDs of the decision options that use the technique.
-    package let options: [String]
-    package let names: [String]
-    package let learningTopic: String
-    package let simpler: String
-  }
 
-  /// The IDs of the rules whose findings can be fixed only by replacing the store's product.
-  package internal(set) var replacementRules: [String] = []
+  /// For the `product` of a store that the adviser writes, the archetypes to try, in order.
+  package internal(set) var implementations: [String: [String]] = [:]
   /// The IDs of the rules whose findings can be fixed with another layout of the same product.
   package internal(set) var layoutRules: [String] = []
   package internal(set) var layouts: [StoreLayout] = []
   package internal(set) var archetypes: [Archetype] = []
   /// The stages of a migration, each with its rollback.
   package internal(set) var migration: [String] = []
-  package internal(set) var techniques: [Technique] = []
 
   package func archetype(_ id: String) -> Archetype? { archetypes.first { $0.id == id } }
   package func archetype(_ kind: Archetype.Kind) -> Archetype? { archetype(kind.rawValue) }

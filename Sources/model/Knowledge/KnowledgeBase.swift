@@ -1,3 +1,5 @@
+import Diagnostics
+import YAMLDocument
 import SystemModel
 import Consistency
 import Diagnostics
@@ -8,8 +10,6 @@ import Parallel
 package struct KnowledgeBase: Sendable {
   /// Requirement rules, in the order loaded.
   package internal(set) var requirements: [RequirementRule] = []
-  /// Decision topics, in the order loaded.
-  package internal(set) var decisions: [DecisionTopic] = []
   /// Finding rules, in the order loaded.
   package internal(set) var findings: [FindingRule] = []
   /// The products that the spec uses, or all that were loaded.
@@ -62,13 +62,20 @@ package struct KnowledgeBase: Sendable {
   var lazyMeasured: [Once<[MeasuredSetup]>] = []
   var lazyArchetypes: Once<ArchetypeCatalog>?
   var lazyPrices: [Once<[ListPrice]>] = []
-  /// All decision topics: those in `decisions`, plus those that only the designer uses.
-  package internal(set) var topics: [DecisionTopic] = []
+  var lazyApproaches: [Once<[ApproachTopic]>] = []
+  /// The files of the adviser's tables, which only the adviser interprets.
+  package internal(set) var adviserFiles: [(file: SourceFile, root: YAMLNode, isTrusted: Bool)] = []
+  var lazyOutlines: [Once<[ApproachTopic]>] = []
   var lazyFixes: [Once<FixCatalog>] = []
 
-  /// Returns the decision topic that determines the given design aspect, such as replication.
-  package func topic(deciding matter: DecisionTopic.DecidedAspect) -> DecisionTopic? {
-    decisions.first { $0.decides == matter }
+  /// The topics that describe the approach of a spec with stores.
+  package var approaches: [ApproachTopic] { lazyApproaches.flatMap(\.value) }
+  /// The protocols that a spec can name under `outline`, by topic.
+  package var outlines: [ApproachTopic] { lazyOutlines.flatMap(\.value) }
+
+  /// The topic that settles an aspect of the design, such as replication.
+  package func topic(deciding matter: ApproachTopic.DecidedAspect) -> ApproachTopic? {
+    lazyApproaches.lazy.flatMap(\.value).first { $0.decides == matter }
   }
 
   package func category(of rule: FindingRule) -> FindingCategory? {
@@ -115,7 +122,7 @@ package struct KnowledgeBase: Sendable {
 
   private var entryIDs: [String] {
     requirements.map(\.id) + findings.map(\.id)
-      + decisions.flatMap { topic in [topic.id] + topic.options.map { "\(topic.id)/\($0.id)" } }
+      + approaches.flatMap { topic in [topic.id] + topic.options.map { "\(topic.id)/\($0.id)" } }
       + products.map(\.id) + categories.map(\.id) + terms.map(\.id)
       + checklist.map(\.id) + learning.map(\.id)
       + ConsistencyModel.all.map(\.id) + Anomaly.allCases.map(\.id)

@@ -10,10 +10,7 @@ package struct DesignNotes: Sendable {
   private let sections: TargetSections
   package var unmet: [ProductRequest.Outcome] = []
   package var alreadyMet: [ProductRequest.Outcome] = []
-  /// Whether there is no unconstrained design to compare with, that is, no design that was made
-  /// without the user's product constraints.
-  package var lacksBaseline = false
-  package var comparison: ScoreComparison?
+  package var comparison: DesignPair?
 
   private var target: TargetDesign { sections.target }
 
@@ -21,31 +18,15 @@ package struct DesignNotes: Sendable {
 
   /// A summary of the target design, with the caveats that a user must know before using it.
   package var markdown: String {
-    let open = (target.isProposal && target.obstacles.isEmpty ? target.shownFindings : []).prefix(
-      10
-    ).map {
+    let open = (target.isProposal ? sections.unexpectedFindings : []).prefix(10).map {
       "Open (\($0.rule.severity.rawValue)): \($0.label.phrase)"
     }
-    let nonDefaultStores = target.stores.compactMap { store in
-      store.justification.map { "Why \(store.product) for \(MarkdownText.code(store.name)): \($0)" }
-    }
-    let options = target.resolutions.map {
-      "To resolve a conflict, it assumes \($0.editsText). `dsdesign analyze` gives the other options."
-    }
-    let differences =
-      target.differences.isEmpty
-      ? []
-      : ["It differs from the design in the report. " + target.differences.joined(separator: " ")]
-    let lines =
-      options + differences + nonDefaultStores + sections.relaxations
-      + (target.isProposal ? [] : sections.atRisk) + open
-    let headline =
-      target.isProposal
-      ? "\(sections.headline(showsPrice: true).markdown) \(sections.summary)" : sections.summary
+    let lines = sections.products + sections.texts(.conflict) + open
+    let headline = sections.summary
     let list = lines.isEmpty ? [] : [lines.map { "- \($0)\n" }.joined()]
     return
       ((unmet.map(\.markdown) + [headline]).map { $0 + "\n" }
-      + [sections.plan.value].filter { !$0.isEmpty } + list + answer).joined(
+      + [sections.plan].filter { !$0.isEmpty } + list + answer).joined(
         separator: "\n")
   }
 
@@ -55,11 +36,9 @@ package struct DesignNotes: Sendable {
   }
 
   /// A comparison of the designs with and without the user's product constraints. Notes explain why
-  /// the two designs are the same, or why they cannot be compared.
+  /// the two designs are the same.
   private var answer: [String] {
-    let remarks =
-      lacksBaseline
-      ? ["There is no unconstrained design to compare it with."] : alreadyMet.map(\.markdown)
+    let remarks = alreadyMet.map(\.markdown)
     let shown = comparison.map(\.reported).flatMap {
       $0.isChanged || remarks.isEmpty ? [$0.markdown()] : nil
     }

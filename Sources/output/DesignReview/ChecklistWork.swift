@@ -15,8 +15,7 @@ struct ChecklistWork {
     var added: [Gap] = []
     placed = gaps.map { gap in
       let own = steps.indices.filter { index in
-        gap.step == index + 1
-          || steps[index].findings.contains { gap.findings.contains($0.fingerprint) }
+        steps[index].findings.contains { gap.findings.contains($0.fingerprint) }
       }
       if own.isEmpty { added.append(gap) }
       return (gap, own.isEmpty ? [steps.count + added.count - 1] : own)

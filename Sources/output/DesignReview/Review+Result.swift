@@ -13,9 +13,9 @@ extension Review {
     let result = work.joining(result)
     let (content, charts) = (result.review.value, result.charts.value)
     (isFull, isProposal) = (result.isFull, result.system.isProposal)
-    let isImpossible = result.target.value?.isImpossible != false
+
     name = MarkdownText.inline(result.system.name)
-    (file, counts) = (MarkdownText.code(result.system.sourceName), content.size)
+    (file, counts) = (MarkdownText.code(result.system.file.name), content.size)
     date = result.system.date.map { MarkdownText.inline($0) }
     summary =
       SummarySection(result: result, checklist: checklist, checklistWork: work).summary
@@ -35,11 +35,11 @@ extension Review {
     let described = Once {
       result.target.value.flatMap { target in details.value.target.map { (target, $0) } }
     }
-    design = Once { described.value.map(Self.summary) }
+    design = Once { described.value.map { Self.summary($0.0, of: result.advice?.value) } }
     target = Once { described.value.map(Self.view)?.templateValue }
     recommendation = result.recommendation.value.summary
     decisionTable = MarkdownReport(result, isForPage: isForPage).decisions
-    hasTopology = !charts.topology.regions.isEmpty && !(result.system.isProposal && isImpossible)
+    hasTopology = !charts.topology.regions.isEmpty
     topology = charts.topology.diagram
     topologyChanges = MarkdownText.table(
       ["component", "today", "target"],
@@ -86,29 +86,23 @@ extension Review {
     Phrasing.subjects(names, limit: 4, style: MarkdownText.tableCode)
   }
 
-  private static func summary(_ target: ReportedTarget, _ more: ReviewContent.Target)
-    -> TargetSummary
+  private static func summary(_ target: ReportedTarget, of advice: ReportedAdvice?) -> TargetSummary
   {
     let migration = [target.migrationQuestion].compactMap(\.self) + target.migration
     return TargetSummary(
-      summary: target.summary, relaxed: (more.relaxations + more.atRisk).map(Line.init),
-      choices: (more.alternatives + target.skillGaps).map(Line.init),
-      steps: (target.storeSteps + more.instructions + migration).map(Line.init))
+      summary: target.summary, relaxed: (advice?.tradeOffs ?? []).map(Line.init),
+      choices: (advice?.reasons ?? []).map(Line.init),
+      steps: ((advice?.steps ?? []) + migration).map(Line.init))
   }
 
   /// Returns the variables that templates read from the review's `target` property.
   private static func view(_ target: ReportedTarget, _ more: ReviewContent.Target) -> TemplateParts
   {
     var view: TemplateParts = ["summary": target.summary]
-    guard !target.isImpossible else { return view }
     view["blueprints"] = target.blueprints
     view["diagram"] = more.dataFlow.markdown
     view["designs"] = more.operations?.view
-    view["relaxed"] = TemplateParts.list(more.relaxations)
-    view["newStores"] = TemplateParts.list(target.storeSteps)
     view["migration"] = TemplateParts(numbering: target.migration)
-    view["alternatives"] = TemplateParts.list(more.alternatives)
-    view["skills"] = TemplateParts.list(target.skillGaps)
     view["command"] = more.command
     return view
   }

@@ -191,7 +191,6 @@ extension Review {
       package let text: String
       /// The fingerprints of the findings, or the number of the step, that already call for the work.
       package var findings: [String] = []
-      package var step: Int?
       /// Whether the answer shows that the safeguard of those findings is missing.
       package var confirmsFindings = false
 

@@ -17,11 +17,8 @@ struct SignOffSection {
           role: "Owners of \(Review.names(subjects))",
           agrees: "The steps are correct, and in the right order."))
     }
-    if result.system.isProposal, result.target.value?.isImpossible == false {
-      rows += [
-        .init(role: "Budget owner", agrees: "The monthly cost is acceptable."),
-        .init(role: "Operations", agrees: "The team can run the proposed stores."),
-      ]
+    if result.system.isProposal {
+      rows.append(.init(role: "Operations", agrees: "The team can build and run this approach."))
     }
     rows += risks.indices.groups { risks[$0].owner }.map {
       .init(

@@ -15,7 +15,9 @@ struct SummarySection {
   private var gaps: [Review.Checklist.Gap] { checklistWork.added }
   private var unanswered: Int { checklist?.unanswered ?? 0 }
   private var content: ReviewContent { result.review.value }
-  private var stepCount: Int { result.plan.value.steps.count }
+  private var stepCount: Int {
+    result.plan.value.steps.count + (result.advice?.value.steps.count ?? 0)
+  }
 
   var summary: Review.Summary {
     let (verdict, conditions) = (verdict, conditions)
@@ -25,7 +27,7 @@ struct SummarySection {
         ([verdict] + conditions + [details.value.caveats].compactMap(\.self)).joined(separator: " ")
       }, verdict: verdict, conditions: conditions.map { .init($0) },
       caveats: Once { details.value.caveats }, purpose: Once { details.value.purpose },
-      requirements: Once { result.system.isProposal ? nil : MarkdownReport(result).requirements },
+      requirements: Once { MarkdownReport(result).requirements },
       risks: Once { risks }, missed: Once { details.value.missed }, work: work)
   }
 
@@ -60,6 +62,7 @@ struct SummarySection {
 
     case .notReady: return "Do not approve as specified"
     case .incomplete: return "Do not approve yet"
+    case .recommended: return "Adopt this approach, and have its design checked"
     case .toVerify: return "Approve only after verification"
     case .atRisk: return "Approve only if a named owner accepts what is at risk"
     case .nothingSerious, .nothingFound: break
@@ -108,7 +111,6 @@ struct SummarySection {
   }
 
   private var work: String {
-    guard result.target.value?.isImpossible != true else { return "Decide what to relax." }
     let count = stepCount + gaps.count
     guard count == 0 else { return "Agree on a plan of \(Phrasing.count(count, "step"))." }
     return result.verdict.value.isApproved && conditions.count == min(unanswered, 1)

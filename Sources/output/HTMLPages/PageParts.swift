@@ -50,19 +50,13 @@ package struct PageParts {
       switch result.verdict.value.status {
       case .notReady: "critical"
       case .incomplete, .toVerify, .atRisk: "medium"
-      case .nothingSerious: "low"
+      case .nothingSerious, .recommended: "low"
       case .nothingFound: "clear"
       }
     figures[PageAnchor.topology.text] = TopologyFigure(topology: charts.topology).figure?.html
     figures[PageAnchor.dataFlow.text] =
       FlowFigure.dataFlow(hasIDs ? charts.dataFlow.marked(with: "F") : charts.dataFlow)?.html
     for lifecycle in charts.lifecycles { add(lifecycle, at: .lifecycle(lifecycle.index)) }
-    for lifecycle in result.system.isProposal ? result.plan.value.steps.compactMap(\.lifecycle) : []
-    {
-      add(lifecycle, at: .builtLifecycle(lifecycle.index))
-    }
-    figures[PageAnchor.candidateChart.text] =
-      CandidateFigure(candidates: charts.candidates.value).figure?.html
     figures[PageAnchor.latency.text] = LatencyFigure(latencies: charts.latencies).figure?.html
     figures[PageAnchor.staleness.text] = StalenessFigure(reads: charts.staleness).figure?.html
     for (index, benchmark) in result.evidence.benchmarks.enumerated() {

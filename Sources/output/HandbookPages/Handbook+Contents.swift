@@ -23,7 +23,11 @@ extension Handbook {
       ("Terms", knowledge.terms.map(\.id)),
       ("Consistency models", ConsistencyModel.all.map(\.id)),
       ("Anomalies", Anomaly.allCases.map(\.id)),
-      ("Decisions (look up an option as `decision/option`)", knowledge.decisions.map(\.id)),
+      ("Advice for a new system", adviceTables.map(\.publicID)),
+      (
+        "Decisions of an existing system (look up an option as `decision/option`)",
+        knowledge.approaches.map(\.id)
+      ),
       ("Products", knowledge.products.map(\.id)),
       ("Finding categories, each with its rules", knowledge.categories.map(\.id)),
       ("Checklist items", knowledge.checklist.map(\.id)),
@@ -59,8 +63,8 @@ extension Handbook {
       return text.contains(word) || text.contains(spaced)
     }
     let terms = knowledge.terms.filter { speaks($0.meaning) }.map(\.id)
-    let options = knowledge.decisions.flatMap { topic in
-      topic.options.filter { speaks("\($0.title) \($0.summary.source)") }
+    let options = knowledge.approaches.flatMap { topic in
+      topic.options.filter { speaks("\($0.title) \($0.texts.summary.source)") }
         .map { "\(topic.id)/\($0.id)" }
     }
     return terms + options

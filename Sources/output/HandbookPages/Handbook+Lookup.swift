@@ -19,7 +19,7 @@ extension Handbook {
       return id.flatMap { page($0, isFull: isFull) } ?? usagePage(words)
     }
     let specs = specs(of: article)
-    if !isFull, let topic = knowledge.decisions.first(where: { $0.id == words }) {
+    if !isFull, let topic = knowledge.approaches.first(where: { $0.id == words }) {
       return page(article) + specs + options(topic)
     }
     guard let other = entry(words) else { return page(article) + specs }
@@ -55,10 +55,10 @@ extension Handbook {
     return id
   }
 
-  private func options(_ topic: DecisionTopic) -> String {
+  private func options(_ topic: ApproachTopic) -> String {
     let lines = topic.options.map { "- `\(topic.id)/\($0.id)`: \($0.title)\n" }.joined()
     return
-      "\n## Options that a review considers\n\n\(lines)\nRun `dsdesign explain \(topic.id) --full` for the pros and cons of each.\n"
+      "\n## Options that a review considers\n\n\(lines)\nRun `dsdesign explain \(topic.id) --full` for the costs and the limits of each.\n"
   }
 
   /// Returns up to four suggestions for a query that matches no page. In order of likelihood, they

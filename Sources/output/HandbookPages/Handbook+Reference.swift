@@ -104,8 +104,10 @@ extension Handbook {
   }
 
   private func page(_ topic: LearningTopic) -> String {
-    let options = knowledge.decisions.flatMap { decision in
-      decision.options.filter { $0.learn.contains(topic.id) }.map { "\(decision.id)/\($0.id)" }
+    let options = knowledge.approaches.flatMap { decision in
+      decision.options.filter { $0.texts.learn.contains(topic.id) }.map {
+        "\(decision.id)/\($0.id)"
+      }
     }
     let lines = topic.resources.map { resource -> String in
       let citation = knowledge.citations[resource.source.cite]
@@ -117,7 +119,7 @@ extension Handbook {
     return "# Learn: \(topic.title)\n\n" + lines.joined() + seeAlso(options)
   }
 
-  private func topics(deciding matters: DecisionTopic.DecidedAspect...) -> [String] {
+  private func topics(deciding matters: ApproachTopic.DecidedAspect...) -> [String] {
     matters.compactMap { knowledge.topic(deciding: $0)?.id }
   }
 }

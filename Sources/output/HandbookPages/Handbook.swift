@@ -1,3 +1,5 @@
+import Parallel
+import Adviser
 import Algorithms
 import Analysis
 import Consistency
@@ -16,11 +18,13 @@ import Verification
 package struct Handbook {
   package let knowledge: KnowledgeBase
   /// The articles, keyed by the `HandbookTokenizer.key` of each of their names.
+  let tables: Once<Tables?>
   let articlesByName: [String: Article]
   private let mentions: ArticleMentions
 
   package init(_ knowledge: KnowledgeBase) {
     self.knowledge = knowledge
+    tables = Once { try? Tables(knowledge) }
     let articles = knowledge.articles
     var byName: [String: Article] = [:]
     for article in articles {
@@ -40,7 +44,7 @@ package struct Handbook {
     }.joined()
   }
 
-  private static func onOneLine(_ source: String) -> String {
+  static func onOneLine(_ source: String) -> String {
     source.split(whereSeparator: \.isWhitespace).joined(separator: " ")
   }
 
@@ -54,15 +58,15 @@ package struct Handbook {
   }
 
   /// The ID of every page. Options have the form `topic/option`.
-  package var ids: [String] { knowledge.pageIDs }
+  package var ids: [String] { knowledge.pageIDs + adviceTables.map(\.publicID) }
 
   /// The page generated from a knowledge base entry; `nil` if no entry has this ID.
   func entry(_ id: String) -> String? {
     if let rule = knowledge.findings.first(where: { $0.id == id }) { return page(rule) }
     if let rule = knowledge.requirements.first(where: { $0.id == id }) { return page(rule) }
-    if let topic = knowledge.decisions.first(where: { $0.id == id }) { return page(topic) }
+    if let topic = knowledge.approaches.first(where: { $0.id == id }) { return page(topic) }
     let parts = id.split(separator: "/").map(String.init)
-    if parts.count == 2, let topic = knowledge.decisions.first(where: { $0.id == parts[0] }),
+    if parts.count == 2, let topic = knowledge.approaches.first(where: { $0.id == parts[0] }),
       let option = topic.options.first(where: { $0.id == parts[1] })
     {
       return "# \(topic.title): \(option.title)\n\n" + body(option)
@@ -71,6 +75,7 @@ package struct Handbook {
     if let category = knowledge.categories.first(where: { $0.id == id }) { return page(category) }
     if id == CarriedRisk.moneyID { return Self.moneyPage }
     return RequirementKind.allCases.first { $0.riskID == id }.map(page) ?? referencePage(id)
+      ?? adviceTables.first { $0.publicID == id }.map(page)
   }
 
   private static let moneyPage = """
@@ -154,7 +159,7 @@ package struct Handbook {
   /// the most of these sources come first.
   private func topics(about kind: SubjectKind, citing sources: [Source]) -> [String] {
     let works = Set(sources.map(\.cite))
-    let shared = knowledge.decisions.filter { $0.subject == kind }.map { topic in
+    let shared = knowledge.approaches.filter { $0.subject == kind }.map { topic in
       (topic.id, Set(topic.sources.map(\.cite)).intersection(works).count)
     }
     return shared.filter { $0.1 > 0 }.enumerated().sorted {
@@ -181,44 +186,39 @@ package struct Handbook {
       + seeAlso(models + topics(about: rule.subject, citing: rule.sources))
   }
 
-  private func page(_ topic: DecisionTopic) -> String {
+  private func page(_ topic: ApproachTopic) -> String {
     var text =
-      "# \(topic.title)\n\n`\(topic.id)` · a decision about \(article(topic.subject))\n\n\(HandbookText.readable(topic.asks))\n"
-    if let when = topic.when { text += "\n## When it applies\n\n" + fenced(when) }
+      "# \(topic.title)\n\n`\(topic.id)` · a decision about \(article(topic.subject))\n"
+      + (topic.asks.map { "\n\(HandbookText.readable($0))\n" } ?? "")
     text +=
-      "\nOptions are listed from simplest to most complex. Among those that are not ruled out, the best-supported option is chosen. A tie goes to the simpler option.\n"
+      "\nA report on a spec with stores names the option in use. The simplest option comes first.\n"
     for option in topic.options {
       text += "\n## \(option.title) (`\(option.id)`)\n\n" + body(option, heading: "**Sources.**")
     }
-    return text + examples(topic)
+    return text
   }
 
-  private func examples(_ topic: DecisionTopic) -> String {
-    topic.examples.prefix(2).enumerated().map { index, example in
-      let choices = example.chooses.map { "`\($0.subject)`: `\($0.option ?? "not applicable")`" }
-      let text = example.file.text(of: example.system.span)
-      return (index == 0 ? "\n## Examples\n" : "")
-        + "\n```yaml\n\(unindented(text))\n```\n\nChosen: \(Phrasing.joined(choices)).\n"
-    }.joined()
-  }
-
-  private func body(_ option: DecisionOption, heading: String = "## Sources") -> String {
-    var text = "\(HandbookText.readable(option.summary))\n"
+  private func body(_ option: ApproachOption, heading: String = "## Sources") -> String {
+    let texts = option.texts
+    var text = "\(HandbookText.readable(texts.summary))\n"
     if option.isFlaw { text += "\nThis is a design mistake and is never recommended.\n" }
-    text += arguments("Ruled out", option.excluded, showStrength: false)
-    text += arguments("Pros", option.supported, showStrength: true)
-    text += arguments("Cons", option.opposed, showStrength: true)
-    if !option.costs.isEmpty {
+    if !option.objections.isEmpty {
       text +=
-        "\n**Costs.** " + option.costs.map(HandbookText.readable).joined(separator: " ") + "\n"
+        "\n**Ruled out**\n\n"
+        + option.objections.map {
+          "- \(HandbookText.readable($0.why)) Applies if `\(Self.onOneLine($0.when.source))`.\n"
+        }.joined()
     }
-    if !option.revisit.isEmpty {
-      let conditions = option.revisit.map(Self.condition)
-      text += "\n**Revisit when** " + conditions.joined(separator: "; or ") + ".\n"
+    if !texts.costs.isEmpty {
+      text += "\n**Costs.** " + texts.costs.map(HandbookText.readable).joined(separator: " ") + "\n"
     }
-    if let simpler = option.simpler { text += "\n**Simpler alternative.** `\(simpler)`\n" }
-    if !option.learn.isEmpty {
-      let topics = option.learn.compactMap { id in knowledge.learning.first { $0.id == id } }
+    if !texts.revisit.isEmpty {
+      text +=
+        "\n**Revisit when** " + texts.revisit.map(Self.condition).joined(separator: "; or ") + ".\n"
+    }
+    if let simpler = texts.simpler { text += "\n**Simpler alternative.** `\(simpler)`\n" }
+    if !texts.learn.isEmpty {
+      let topics = texts.learn.compactMap { id in knowledge.learning.first { $0.id == id } }
       text +=
         "\n**Further reading.** "
         + topics.map { topic in
@@ -226,14 +226,6 @@ package struct Handbook {
         }.joined(separator: ". ") + "\n"
     }
     return text + sources(option.sources, heading: heading)
-  }
-
-  private func arguments(_ title: String, _ list: Considerations, showStrength: Bool) -> String {
-    guard !list.isEmpty else { return "" }
-    return "\n**\(title)**\n\n"
-      + list.map {
-        "- \(showStrength ? "\($0.strength.name): " : "")\(HandbookText.readable($0.why)) Applies if `\(Self.onOneLine($0.when.source))`.\n"
-      }.joined()
   }
 
   private func page(_ product: Product) -> String {

@@ -5,38 +5,31 @@ import ReportModel
 /// Renders a result in the JSON format (`dsdesign schema --report`).
 package struct JSONReport: Sendable {
   private let result: ReportResult
-  private let written: ReportResult?
+
   private let baseline: JSONValue?
   private let withFixes: Bool
 
   /// The members that a report can have, in order.
   private static let keys = [
-    "dsdesign", "scan", "system", "proposal", "verdict", "requirements", "counts", "assumptions",
+    "dsdesign", "scan", "system", "verdict", "requirements", "counts", "assumptions",
     "operations",
     "stores", "labels", "products", "target", "approach", "baseline", "findings",
     "questions", "conflicts", "plan", "numbers", "budgets",
     "budgets_not_checked", "first_bottleneck", "evidence", "evidence_left_out", "verification",
   ]
 
-  /// The members that describe the spec as written, even if the others describe its proposal.
-  private static let writtenKeys = [
-    "system", "counts", "baseline", "findings", "questions", "conflicts",
-  ]
-
   /// Creates a JSON report.
   ///
   /// - Parameters:
   ///   - result: The result to write.
-  ///   - written: The result for the spec as written, if `result` is that of its proposal.
+
   ///   - baseline: The comparison with a baseline report, if any.
   ///   - withFixes: Whether to include the fixes and the plan.
   package init(
-    _ result: ReportResult, written: ReportResult? = nil, baseline: JSONValue? = nil,
+    _ result: ReportResult, baseline: JSONValue? = nil,
     withFixes: Bool = true
   ) {
-    (self.result, self.written, self.baseline, self.withFixes) = (
-      result, written, baseline, withFixes
-    )
+    (self.result, self.baseline, self.withFixes) = (result, baseline, withFixes)
   }
 
   /// The document, with one list item per line and a trailing newline.
@@ -56,25 +49,17 @@ package struct JSONReport: Sendable {
 
   private func document(scan: JSONValue?) -> JSONSection {
     var members = result.data(withFixes)
-    if let written {
-      let files = result.system.file.files.map { file -> JSONValue in
-        ["name": .string(file.name), "text": .string(String(decoding: file.bytes, as: UTF8.self))]
-      }
-      members["proposal"] = .object([
-        ("as_written", .value(.array(Self.writtenKeys.map(JSONValue.string)))),
-        ("files", .value(.array(files))), ("findings", members["findings"] ?? .value(.array([]))),
-      ])
-      members.merge(written.data(withFixes).filter { Self.writtenKeys.contains($0.key) }) { $1 }
-    }
     (members["dsdesign"], members["counts"]) = (
-      .value(.int(RecordedReport.currentVersion)), .value((written ?? result).counts.json)
+      .value(.int(RecordedReport.currentVersion)), .value(result.counts.json)
     )
     (members["scan"], members["baseline"]) = (scan.map { .value($0) }, baseline.map { .value($0) })
     if result.system.hasSpec {
       members["verdict"] = .value(result.verdict.value.json)
       members["requirements"] = JSONSection(result.requirements.value) { $0.json }
     }
-    if members["target"] != nil { members["approach"] = .value(result.approach.value.json) }
+    if members["target"] != nil || result.system.isProposal {
+      members["approach"] = .value(result.approach.value.json)
+    }
     if withFixes { members["plan"] = JSONSection(result.plan.value.steps) { $0.json } }
     return .object(Self.keys.compactMap { key in members[key].map { (key, $0) } })
   }

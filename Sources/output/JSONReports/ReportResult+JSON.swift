@@ -62,21 +62,22 @@ extension ReportedApproach {
       let reasons = decision.reasons.map { kind, text -> JSONValue in
         ["kind": .string(kind.rawValue), "text": plain(text)]
       }
-      return [
+      var object: JSONObject = [
         "topic": .string(decision.topic), "option": .string(decision.option),
-        "subjects": texts(decision.subjects), "to_implement": .bool(decision.isToImplement),
+        "title": plain(decision.title), "subjects": texts(decision.subjects),
+        "to_implement": .bool(decision.isToImplement),
         "parameters": .array(decision.parameters.map(plain)), "reasons": .array(reasons),
         "alternative": plain(decision.alternative),
       ]
+      object["question"] = decision.aspect.map { .string($0.rawValue) }
+      object["open_key"] = decision.openKey.map(JSONValue.string)
+      if !decision.figures.isEmpty {
+        object["figures"] = .object(
+          JSONObject(decision.figures.map { ($0.name, .double($0.value)) }))
+      }
+      return .object(object)
     }
-    let stores = stores.map { store -> JSONValue in
-      [
-        "name": .string(store.name), "must_provide": .array(store.mustProvide.map(plain)),
-        "examples": .array(
-          store.examples.map { ["product": .string($0.product), "managed": .bool($0.isManaged)] }),
-      ]
-    }
-    return ["decisions": .array(decisions), "stores": .array(stores)]
+    return ["decisions": .array(decisions)]
   }
 }
 

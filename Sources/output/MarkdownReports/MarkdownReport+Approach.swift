@@ -22,24 +22,24 @@ extension MarkdownReport {
     guard let target = result.target.value else { return }
     view["blueprints"] = target.blueprints
     view["designs"] = recommendation.operations?.view
-    view["products"] = isProposal ? stores : nil
+
   }
 
   /// The decisions that the plan changes, followed by those that it keeps.
   package var decisions: String? {
+    if let advice = result.advice?.value {
+      return Self.table(["Question", "Subject", "Answer", "Deciding fact"], advice.decisions)
+    }
     let recommendation = result.recommendation.value
-    let (kept, unneeded) = (recommendation.kept, isProposal ? result.approach.value.unneeded : [])
+    let kept = recommendation.kept
     var blocks = [changes]
     if recommendation.explainsDecisions {
       // If several decisions have the same alternative, mention it only for the first decision.
       var named: Set<String?> = []
-      // The table of operations names each consistency model.
-      let shown = kept.filter { !isTerse || $0.aspect != .consistency || $0.isDeciding }
-      blocks += shown.prefix(limit(8)).map {
-        isTerse
-          ? summary($0) : paragraph($0, withAlternative: named.insert($0.alternative).inserted)
+      blocks += kept.prefix(limit(8)).map {
+        paragraph($0, withAlternative: named.insert($0.alternative).inserted)
       }
-      blocks.append(omission(shown.count - limit(8), "decision"))
+      blocks.append(omission(kept.count - limit(8), "decision"))
     } else {
       let parts = kept.filter { $0.aspect != .consistency }.map {
         "*\($0.title)* for \(subjects(of: $0))"
@@ -50,15 +50,14 @@ extension MarkdownReport {
           : "The plan leaves \(parts.count == 1 ? "this decision" : "these decisions") unchanged: \(parts.joined(separator: "; "))."
       )
     }
-    blocks.append(unneeded.isEmpty ? nil : "Not needed: \(unneeded.joined(separator: "; ")).")
     let all = blocks.compactMap(\.self)
     return all.isEmpty ? nil : all.joined(separator: "\n\n")
   }
 
-  /// The table of changed decisions. A proposal has no column for the current option.
+  /// The table of changed decisions.
   private var changes: String? {
     func cells(_ title: String, _ today: String, _ recommended: String, _ why: String) -> [String] {
-      ([title] + (isProposal ? [] : [today]) + [recommended, why]).map(MarkdownText.cell)
+      [title, today, recommended, why].map(MarkdownText.cell)
     }
     // If the plan is long, show only the first decision of each topic.
     let all = result.recommendation.value.changes
@@ -83,16 +82,7 @@ extension MarkdownReport {
   }
 
   private func lead(of decision: ReportedApproach.Decision) -> String {
-    "**\(decision.title)** for \(subjects(of: decision))\(decision.isToImplement ? " (to implement)" : "")."
-  }
-
-  /// A proposal's decision with its configuration. The context has the reason of a deciding one.
-  private func summary(_ decision: ReportedApproach.Decision) -> String {
-    let reason =
-      !decision.isDeciding
-      ? [Sentences.first(decision.reasons[0].text)]
-      : decision.abridged.isEmpty ? [Sentences.first(decision.summary)] : []
-    return ([lead(of: decision)] + decision.abridged + reason).joined(separator: " ")
+    "**\(decision.title)** for \(subjects(of: decision))."
   }
 
   private func paragraph(_ decision: ReportedApproach.Decision, withAlternative: Bool) -> String {
@@ -105,43 +95,11 @@ extension MarkdownReport {
       isDescribed || !isFull && decision.aspect == .consistency
       ? 0 : decision.aspect == .consistency ? 1 : 2
     var sentences = [lead(of: decision)] + Sentences.split(decision.summary).prefix(count)
-    sentences += decision.parameters + [decision.reasons[0].text]
+    sentences += decision.parameters + decision.reasons.prefix(1).map(\.text)
     if withAlternative, let alternative = decision.alternative { sentences.append(alternative) }
     return sentences.joined(separator: " ")
   }
 
-  /// The products that work as the new stores do. A full report also lists what each store must provide.
-  private var stores: String? {
-    let approach = result.approach.value
-    func names(_ stores: [ReportedApproach.Store], _ style: (String) -> String) -> String {
-      Phrasing.subjects(stores.map(\.name), limit: 8, style: style)
-    }
-    func examples(_ store: ReportedApproach.Store) -> [String] {
-      store.examples.map { example in
-        MarkdownText.inline(example.product)
-          + (example.nodes.map { " (which needs \(Phrasing.count($0, "node")) for this)" } ?? "")
-      }
-    }
-    func cells(_ store: ReportedApproach.Store) -> [String] {
-      [store.mustProvide.joined(separator: "; "), Phrasing.joined(store.additions)].map {
-        MarkdownText.cell(Phrasing.capitalized($0))
-      }
-    }
-    let named = approach.storesWithExamples.groups(by: examples)
-    let clauses = named.map {
-      "\(examples($0[0]).joined(separator: " or ")) for \(names($0, MarkdownText.code))"
-    }
-    let rows = approach.stores.groups(by: cells).map {
-      [names($0, MarkdownText.tableCode)] + cells($0[0])
-    }
-    let blocks = [
-      clauses.isEmpty
-        ? nil
-        : "Products that work this way: \(clauses.joined(separator: "; ")).",
-      isFull ? MarkdownText.table(["store", "must provide", "your application adds"], rows) : nil,
-    ].compactMap(\.self)
-    return blocks.isEmpty ? nil : blocks.joined(separator: "\n\n")
-  }
 }
 
 extension OperationTable {

@@ -9,18 +9,16 @@ extension MarkdownReport {
 
   func addContext(to view: inout TemplateParts) {
     let (context, table) = (result.context.value, requirements)
-    let hardParts = context.hardParts
+
     let assumed = "The analysis assumes these values, which the spec omits:\n\n"
     let others: [String?] = [
       context.cautiousAssumptions.isEmpty
         ? nil : assumed + MarkdownText.bullets(context.cautiousAssumptions),
       context.clients, isForReview ? nil : table,
     ]
-    var paragraphs = context.summary
-    paragraphs += hardParts.count > 1 ? [MarkdownText.bullets(hardParts)] : hardParts
-    paragraphs += context.implausibleSizes.map { "**Check your data size.** \($0)" }
-    view["context"] = paragraphs + others.compactMap(\.self) + conflicts + context.interpretation
-    (view["needs"], view["shortfalls"]) = (table, TemplateParts.list(context.shortfalls))
+    view["context"] =
+      context.summary + others.compactMap(\.self) + conflicts + context.interpretation
+    view["needs"] = table
     guard hasDetails else { return }
     view["guarantees"] = guarantees
     (view["numbers"], view["capacity"]) = (estimates, capacity)
@@ -28,9 +26,12 @@ extension MarkdownReport {
   }
 
   /// The table of requirements; `nil` if there are none. The default report hides the met
-  /// requirements of a proposal or blueprint, except those under the spec keys `requirements`,
+  /// requirements of a blueprint, except those under the spec keys `requirements`,
   /// `constraints`, `invariants` and `resident`.
   package var requirements: String? {
+    if let advice = result.advice?.value {
+      return Self.table(["Requirement", "Result", "Mechanism"], advice.requirements)
+    }
     let rows = result.requirements.value
     let shown = rows.filter { row in
       isFull || row.support != nil || !row.status.holds

@@ -23,30 +23,22 @@ extension MarkdownReport {
     lines += next.unchecked.map { "**Not checked:** \($0)." } + [next.coverage]
     lines += questions.map(Optional.some)
     lines += [
-      // Only a full report or a proposal gives the number of omitted questions. A proposal needs
-      // the count because its questions are assumptions that the user must confirm.
-      isProposal || isFull ? omission(next.questions.count - questions.count, "question") : nil,
-      // Each step of a proposal has its own test.
-      next.drills.isEmpty || isTerse
+      isFull ? omission(next.questions.count - questions.count, "question") : nil,
+      next.drills.isEmpty
         ? nil : "**Test in staging:** \(next.drills.joined(separator: ". Also ")).",
     ]
-    lines += (result.target.value?.skillGaps ?? []).map(Optional.some) + [next.command, reading]
+    lines += [next.command, reading]
     let all = lines.compactMap(\.self)
     view["next"] = TemplateParts.list(
       all.isEmpty ? ["Go through `dsdesign checklist` before the next topology change."] : all)
   }
 
   private var decisionsToMake: String? {
-    let (conflicts, outlined) = (result.conflicts.value, result.followUp.value.outlined)
+    let conflicts = result.conflicts.value
     let steps = Set(conflicts.compactMap(\.step)).sorted().map { $0 - 1 }
-    let sentences = [
-      conflicts.isEmpty || isTerse
-        ? nil
-        : "Choose an option \(steps.isEmpty ? "under *Context Assessment*" : "in \(Phrasing.steps(steps))").",
-      outlined.isEmpty || !isFull
-        ? nil : "Make the decisions that the steps list for \(names(outlined, limit: 8)).",
-    ].compactMap(\.self)
-    return sentences.isEmpty ? nil : sentences.joined(separator: " ")
+    return conflicts.isEmpty
+      ? nil
+      : "Choose an option \(steps.isEmpty ? "under *Context Assessment*" : "in \(Phrasing.steps(steps))")."
   }
 
   /// A sentence that suggests `dsdesign explain` commands for the report's first decisions.
@@ -55,7 +47,7 @@ extension MarkdownReport {
     let commands = recommendation.kept.compactMap(\.page).uniqued().prefix(2).map {
       "`dsdesign explain \($0)`"
     }
-    return !recommendation.explainsDecisions || isTerse || commands.isEmpty
+    return !recommendation.explainsDecisions || commands.isEmpty
       ? nil : "To learn more, run \(Phrasing.joined(Array(commands)))."
   }
 }

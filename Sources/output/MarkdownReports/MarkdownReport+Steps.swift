@@ -16,16 +16,12 @@ extension MarkdownReport {
     func parts(_ step: ReportedStep, _ title: String, _ blocks: [String]) -> TemplateParts {
       ["number": "\(step.number)", "title": title, "body": blocks.joined(separator: "\n\n")]
     }
-    guard !isProposal else {
-      view["steps"] = steps.map { parts($0, $0.title, blocksToBuild($0)) }
-      return
-    }
     let laidOut = laidOutSteps
     let others = steps.dropFirst(laidOut.count).map {
       "\($0.number). \($0.compactLine)" + rollback($0).map { " \($0)" }.joined()
     }
     view["steps"] = laidOut.map { parts($0, heading($0), body($0)) }
-    var blocks = (others.isEmpty ? [] : [others.joined(separator: "\n")]) + targetSteps
+    var blocks = (others.isEmpty ? [] : [others.joined(separator: "\n")]) + migration
     if let remainder { blocks.append(remainder) }
     let empty =
       result.verdict.value.isApproved
@@ -35,16 +31,13 @@ extension MarkdownReport {
     view["stepsNote"] = !note.isEmpty ? note : steps.isEmpty ? empty : nil
   }
 
-  /// The instructions for setting up the target's new stores and migrating to them.
-  private var targetSteps: [String] {
-    guard let target = result.target.value else { return [] }
-    let stores = target.storeSteps
-    let list = stores.count == 1 ? " \(stores[0])" : "\n\n" + MarkdownText.bullets(stores)
-    let migration =
+  /// The stages in which data moves to another store.
+  var migration: [String] {
+    guard let target = result.target.value, !target.migration.isEmpty else { return [] }
+    return [
       "**Migrate in stages.**\(target.migrationQuestion.map { " \($0)" } ?? "")\n\n"
-      + MarkdownText.bullets(target.migration)
-    return (stores.isEmpty ? [] : ["**Set up the stores.**\(list)"])
-      + (target.migration.isEmpty ? [] : [migration])
+        + MarkdownText.bullets(target.migration)
+    ]
   }
 
   /// A note on the findings that get no step at this level of detail.
@@ -66,20 +59,6 @@ extension MarkdownReport {
   }
 
   // MARK: One step
-
-  /// Returns the Markdown blocks of a proposal's step. In HTML, a lifecycle chart precedes its
-  /// Mermaid source.
-  private func blocksToBuild(_ step: ReportedStep) -> [String] {
-    if let conflict = conflicts(in: step).first {
-      return [conflict.reason] + conflict.optionBlocks(hasFix: false)
-    }
-    return [
-      step.lifecycle.flatMap { isForPage ? PageAnchor.builtLifecycle($0.index).mark : nil },
-      step.lifecycle.map { MarkdownText.fenced($0.mermaid, language: "mermaid") },
-      step.instruction.isEmpty ? nil : (isFull ? nil : step.abridged) ?? step.instruction,
-      step.test.map { "*Done when* \($0)." },
-    ].compactMap(\.self) + step.answers
-  }
 
   private func conflicts(in step: ReportedStep) -> [ReportedConflict] {
     result.conflicts.value.filter { $0.step == step.number }

@@ -6,14 +6,14 @@ import TextFormatting
 /// Trade-offs and Considerations: what each recommendation gives up, its evidence, and the failures.
 extension MarkdownReport {
   func addTradeOffs(to view: inout TemplateParts) {
-    let tradeOffs = result.tradeOffs.value
-    var lines = costsOfSteps + costsOfDecisions + tradeOffs.limits + minorFindings
+
+    var lines = costsOfSteps + costsOfDecisions
     if !isForReview { lines += acceptedRisks }
-    let (comparisons, failures) = (benchmarks, failures)
+    let (comparisons, failures) = (result.evidence.markdown(isForPage: isForPage), failures)
     (view["comparisons"], view["failures"]) = (comparisons, failures)
-    if !isProposal, lines.isEmpty, comparisons == nil, failures == nil {
+    if lines.isEmpty, comparisons == nil, failures == nil {
       lines = [
-        tradeOffs.hasStores
+        result.system.hasStores
           ? "To see the trade-offs of replication and the effect of each failure, add `replicas` to the stores."
           : "The spec has no data, so there is no trade-off to report."
       ]
@@ -23,23 +23,6 @@ extension MarkdownReport {
     if isFolded, view["faults"] != nil || view["margins"] != nil {
       view["faultFold"] = PageAnchor.fold("Dependency faults and timing margins")
     }
-    guard isProposal else { return }
-    view["blueprintTradeOffs"] = tradeOffs.blueprints
-    let example = tradeOffs.exampleDeployment.map { "**An example deployment.** \($0)\n\n" } ?? ""
-    view["costs"] = MarkdownText.table(
-      ["part", "quantities and unit prices", "a month"], tradeOffs.costs
-    ).map { "\(example)\($0)\n\n\(tradeOffs.costMethod)" }
-    view["candidates"] = MarkdownText.table(
-      ["design", "requirements", "a month", "parts to run", "verdict"],
-      tradeOffs.candidates.map { $0.map(MarkdownText.cell) })
-  }
-
-  /// The benchmarks. The default report of a proposal has only the table of its leading decision.
-  private var benchmarks: String? {
-    let isTerse = isTerse && !isForPage && !isForReview
-    let first = Array(result.evidence.benchmarks.indices.prefix(1))
-    return result.evidence.markdown(
-      isForPage: isForPage, only: isTerse ? first : nil, concludes: !isTerse)
   }
 
   private var costsOfSteps: [String] {
@@ -56,29 +39,17 @@ extension MarkdownReport {
     let recommendation = result.recommendation.value
     let kept = recommendation.explainsDecisions || isForReview ? recommendation.kept : []
     let mechanisms = kept.filter { $0.aspect != .consistency && $0.option != "local-transaction" }
-    // A proposal's headline has the cost of what decides, and its failure table that of the replication.
-    let shown =
-      isTerse
-      ? mechanisms.filter { $0.aspect == .conflicts }.prefix(4)
-      : (mechanisms.isEmpty || isFull ? kept : mechanisms).prefix(limit(4))
+    let shown = (mechanisms.isEmpty || isFull ? kept : mechanisms).prefix(limit(4))
     return shown.filter { !$0.costs.isEmpty }.map { decision in
       let revisit = decision.revisit.prefix(isFull ? .max : 0).map {
         "Revisit this if \(English.lowercasingFirst($0))"
       }
-      let costs =
-        isTerse
-        ? [Sentences.first(decision.costs[0])] : Array(decision.costs.prefix(isFull ? .max : 2))
+      let costs = decision.costs.prefix(isFull ? .max : 2)
       return (["**\(decision.title).**"] + costs + revisit).joined(separator: " ")
     }
   }
 
-  /// A proposal's minor findings. For an existing system, they appear as steps instead.
-  private var minorFindings: [String] {
-    guard isFull, isProposal else { return [] }
-    return result.problems.value.filter { $0.severity < .medium }.map(\.compactLine)
-  }
-
-  private var acceptedRisks: [String] {
+  var acceptedRisks: [String] {
     let risks = result.risks.value.filter { !$0.isReopened }
     let groups = risks.groups {
       [$0.id, $0.title, $0.severity.rawValue, $0.acceptance == nil ? "" : $0.subject]

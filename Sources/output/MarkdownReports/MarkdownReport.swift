@@ -15,9 +15,6 @@ package struct MarkdownReport {
   /// Whether the details of a full report are included in collapsed sections.
   var isFolded: Bool { result.detail == .folded }
   var hasDetails: Bool { isFull || isFolded }
-  var isProposal: Bool { result.system.isProposal }
-  /// Whether this is the default report of a proposal, which prints only what decides the design.
-  var isTerse: Bool { !isFull && isProposal }
   var steps: [ReportedStep] { result.plan.value.steps }
 
   package init(
@@ -41,10 +38,9 @@ package struct MarkdownReport {
         "end": PageAnchor.foldEnd.mark,
       ])
     }
-    if isProposal, let target = result.target.value, target.isImpossible {
-      view["context"] = result.context.value.summary
-      view["summary"] = target.summary
-      view["impossible"] = "No design was built."
+    if let advice = result.advice?.value {
+      view["fold"] = nil
+      addAdvice(advice, to: &view)
       return view
     }
     addContext(to: &view)

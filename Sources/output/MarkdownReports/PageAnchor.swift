@@ -9,7 +9,6 @@ package struct PageAnchor: Hashable {
 
   package static let topology = PageAnchor(text: "topology")
   package static let dataFlow = PageAnchor(text: "dataFlow")
-  package static let candidateChart = PageAnchor(text: "candidateChart")
   package static let latency = PageAnchor(text: "latency")
   package static let staleness = PageAnchor(text: "staleness")
   package static let findingsFilter = PageAnchor(text: "findingsFilter")
@@ -24,17 +23,13 @@ package struct PageAnchor: Hashable {
   package static func lifecycle(_ index: Int) -> PageAnchor {
     PageAnchor(text: "lifecycle-\(index)")
   }
-  /// The anchor of a lifecycle chart that shows only the transitions that the target design uses.
-  package static func builtLifecycle(_ index: Int) -> PageAnchor {
-    PageAnchor(text: "built-lifecycle-\(index)")
-  }
   package static func trace(_ index: Int) -> PageAnchor { PageAnchor(text: "trace-\(index)") }
   package static func evidence(_ index: Int) -> PageAnchor { PageAnchor(text: "evidence-\(index)") }
 
   /// Markers by template variable name. A marker on its own line is replaced by a chart or control.
   package static let figures = Dictionary(
     uniqueKeysWithValues: [
-      topology, dataFlow, candidateChart, latency, staleness, findingsFilter,
+      topology, dataFlow, latency, staleness, findingsFilter,
     ]
     .map {
       ($0.text, $0.mark)

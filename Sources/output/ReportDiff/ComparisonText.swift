@@ -44,7 +44,7 @@ extension ReportedComparison.Design {
     return [
       "proposal": .bool(isProposal), "stores": .array(stores), "requirements": .array(requirements),
       "problems": .array(problems.map { .string(MarkdownText.plain($0)) }),
-      "latency": .array(latencies), "score": score,
+      "latency": .array(latencies), "cost": cost,
     ]
   }
 }

@@ -19,14 +19,14 @@ package struct FindingSections {
 
   private var analysis: Analysis { report.analysis }
   private var premiseText: PremiseText {
-    PremiseText(analysis: analysis, sourceMap: report.sourceMap)
+    PremiseText(analysis: analysis)
   }
 
   package func section(_ group: FindingGroup) -> RuleText {
     let first = group.findings[0]
     let shown = group.findings.prefix(group.findings.count > 7 ? 5 : 7)
     var places = shown.map {
-      "\(MarkdownText.code($0.subject.name)) at \(LocationText.text(report.location(of: $0)))"
+      "\(MarkdownText.code($0.subject.name)) at \(LocationText.text($0.location))"
     }
     if group.findings.count > shown.count {
       places.append("\(ValueText.grouped(Int64(group.findings.count - 5))) more")

@@ -12,13 +12,12 @@ import SystemModel
 /// with the worst problems.
 package struct OperationRows {
   package let analysis: Analysis
-  private let sourceMap: SourceMap?
 
-  package init(analysis: Analysis, sourceMap: SourceMap? = nil) {
-    (self.analysis, self.sourceMap) = (analysis, sourceMap)
+  package init(analysis: Analysis) {
+    self.analysis = analysis
   }
 
-  private var premises: PremiseText { PremiseText(analysis: analysis, sourceMap: sourceMap) }
+  private var premises: PremiseText { PremiseText(analysis: analysis) }
 
   package var rows: [OperationRow] {
     let status = OperationStatus(analysis)
@@ -180,7 +179,7 @@ package struct OperationRows {
       ] : [:]
     let breaksOnFailover =
       provided.contains("linearizable")
-      && DecisionSections.canLoseWritesOnFailover(operation.subject)
+      && operation.subject.canLoseWritesOnFailover
     let gaps = (isInPart ? ["calls"] : []) + (breaksOnFailover ? ["failovers"] : [])
     let limits = [
       operation.omitsReads ? "writes only" : nil,

@@ -6,10 +6,9 @@ import Markup
 /// Formats the facts that led to a conclusion. Facts that the spec states are quoted from the spec.
 package struct PremiseText {
   package let analysis: Analysis
-  private let sourceMap: SourceMap?
 
-  package init(analysis: Analysis, sourceMap: SourceMap? = nil) {
-    (self.analysis, self.sourceMap) = (analysis, sourceMap)
+  package init(analysis: Analysis) {
+    self.analysis = analysis
   }
   /// The maximum length of quoted source text. Longer text is replaced by the parsed value.
   private static let limit = 40
@@ -30,9 +29,7 @@ package struct PremiseText {
   }
 
   private func location(of span: SourceSpan) -> SourceLocation? {
-    let location = SourceLocation(file: analysis.facts.file, span: span)
-    guard let sourceMap else { return location }
-    return sourceMap[location]
+    SourceLocation(file: analysis.facts.file, span: span)
   }
 
   /// Returns the sort rank of a fact. Stated facts come first, then assumed facts, then computed

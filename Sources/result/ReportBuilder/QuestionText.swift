@@ -45,14 +45,11 @@ package struct QuestionText {
     question.answers.enumerated().map { index, answer in
       let isRest = index == question.answers.count - 1 && answer.values.count > 3
       let values = isRest ? "Anything else" : Self.alternatives(answer.values)
-      var effects = [
+      let effects = [
         findingSummary(answer.reveals, "reveals "),
         findingSummary(answer.leavesOpen, "cannot rule out "),
       ].compactMap(
         \.self)
-      effects += answer.changes.prefix(2).map { topic, option in
-        "`\(topic.id)` becomes *\(English.lowercasingFirst(MarkdownText.fragment(option.title)))*"
-      }
       return "\(values): \(effects.isEmpty ? "nothing changes" : effects.joined(separator: "; "))."
     }.joined(separator: " ")
   }
@@ -83,11 +80,6 @@ package struct QuestionText {
         "The answer could reveal a \(worst.severity.rawValue)-severity finding, *\(English.lowercasingFirst(MarkdownText.fragment(worst.title)))* (`\(worst.id)`)"
       if question.couldReveal.count > 1 { text += ", among others" }
       text += "."
-    }
-    if !question.couldChange.isEmpty {
-      text +=
-        (text.isEmpty ? "" : " ")
-        + "The answer could change the recommendation for \(Phrasing.joined(question.couldChange.prefix(3).map { "`\($0.id)`" }))."
     }
     return text
   }

@@ -1,3 +1,6 @@
+import SystemGraph
+import TextFormatting
+import Adviser
 import Analysis
 import Design
 import Diagnostics
@@ -12,7 +15,7 @@ import Verification
 ///
 /// `result` turns it into the plain values that the renderers see.
 package struct Report: Sendable {
-  package internal(set) var analysis: Analysis
+  package let analysis: Analysis
   /// The simulation results that support the analysis.
   package var evidence: EvidenceReport
   /// Findings grouped by rule, in the order of `analysis.findings`.
@@ -31,32 +34,32 @@ package struct Report: Sendable {
   private let lazySteps: Once<(major: [FindingSummary.Entry], minor: [FindingSummary.Entry])>
   /// The plan limited to medium or higher severity, and the complete plan.
   private let plans: (major: Once<RepairPlan>, all: Once<RepairPlan>)
-  var lazyVerdict: Once<Verdict>
+  private let lazyVerdict: Once<Verdict>
   private let lazySimpler: Once<SimplerDesign?>
-  var lazyTarget: Once<TargetDesign?>
-  var lazyDeployment: Once<TargetDesign?>
-  var lazyApproach: Once<ApproachText>
-  /// The name of the user's spec, which is not that of `analysis` if the designer wrote the spec.
-  package internal(set) var sourceName: String
-  /// Maps lines of a generated spec to the user's spec; `nil` if the user's spec was analyzed.
-  package internal(set) var sourceMap: SourceMap?
-  /// Whether this report was returned by `describingTarget`.
-  package private(set) var describesTarget = false
+  private let lazyTarget: Once<TargetDesign?>
+  private let lazyApproach: Once<ApproachText>
+  /// The advice, if the system has no architecture yet. `analysis` is then its `spec`.
+  package let proposal: Proposal?
+  /// What the user's own tables decide about a system with stores.
+  let guidance: SystemAdvice?
 
+  /// - Parameters:
+  ///   - tables: The adviser's tables, without which the report has no simpler design.
   package init(
-    _ analysis: Analysis, evidence: EvidenceReport = EvidenceReport(),
-    hasSpec: Bool = true
+    _ analysis: Analysis, evidence: EvidenceReport = EvidenceReport(), hasSpec: Bool = true,
+    proposal: Proposal? = nil, guidance: SystemAdvice? = nil,
+    tables: @escaping @Sendable () -> Tables? = { nil }
   ) {
+    (self.proposal, self.guidance) = (proposal, guidance)
+    // The advice states its conflicts, so they get no step.
+    let planned = (proposal?.declaredFindings ?? analysis.findings).filter { !$0.isAccepted }
     self.hasSpec = hasSpec
     self.analysis = analysis
     self.evidence = evidence
     let checker = FixChecker(analysis)
     func checking(major: Bool) -> Once<[String: CheckedFix]> {
       Once {
-        let open = analysis.findings.filter {
-          hasSpec && !$0.isAccepted && $0.isMajor == major
-        }
-        return checker.checkFixes(of: open)
+        checker.checkFixes(of: planned.filter { hasSpec && $0.isMajor == major })
       }
     }
     fixChecker = checker
@@ -65,8 +68,7 @@ package struct Report: Sendable {
     fixes = (minor, major)
     let decisions = Once { hasSpec ? checker.checkDecisions(besides: major.value) : [:] }
     let lazyCauses = Once<(all: [Cause], roots: [String: Finding])> {
-      let open = analysis.findings.filter { !$0.isAccepted }
-      let causes = Cause.all(of: open, conflict: analysis.conflict(explaining:)) { finding in
+      let causes = Cause.all(of: planned, conflict: analysis.conflict(explaining:)) { finding in
         // If this finding needs a design decision, treat it as the cause of the other findings that
         // the decision would remove. Do so even if the decision's edits have side effects.
         decisions.value[finding.fingerprint]
@@ -89,11 +91,13 @@ package struct Report: Sendable {
       Once { PlanSearch.plan(steps.value.minor.map(\.step), after: first.value, patches: hasSpec) }
     )
     lazyVerdict = Once { Verdict(analysis) }
-    let target = Once { hasSpec ? Designer.target(of: analysis, plan: first) : nil }
-    (lazyTarget, lazyDeployment) = (target, Once { target.value.map(Designer.deployment) })
+    lazyTarget = Once {
+      if let proposal { return proposal.target }
+      return hasSpec && TargetDesign.canBeWritten(for: analysis)
+        ? TargetDesign(applying: first.value, to: analysis) : nil
+    }
     lazyApproach = Once { ApproachText(Approach(analysis), of: analysis) }
-    lazySimpler = Once { hasSpec ? SimplerDesign(analysis) : nil }
-    sourceName = analysis.facts.file.name
+    lazySimpler = Once { hasSpec ? SimplerDesign(analysis, tables: tables) : nil }
     findingGroups = FindingGroup.groups(analysis.findings)
   }
 
@@ -102,40 +106,11 @@ package struct Report: Sendable {
   /// - Complexity: The first call runs several analyses.
   package var target: TargetDesign? { lazyTarget.value }
 
-  /// The target design with a product for each store.
-  package var deployment: TargetDesign? { lazyDeployment.value }
-
-  /// A much smaller design that meets an existing system's requirements. The first call can run the
-  /// designer.
+  /// A much smaller design that meets an existing system's requirements.
   var simplerDesign: SimplerDesign? { lazySimpler.value }
 
-  /// The decisions of the proposal, or those that the existing system has made.
+  /// The decisions that the existing system has made.
   var approach: ApproachText { lazyApproach.value }
-
-  /// Returns the report to print, which also describes the target design.
-  package func describingTarget() -> Report {
-    guard let target else { return self }
-    var report = proposing(target) ?? self
-    report.describesTarget = true
-    return report
-  }
-
-  /// A location in the user's files; `nil` if it is in an entry that only the proposal has.
-  package func location(of location: SourceLocation) -> SourceLocation? {
-    guard let sourceMap else { return location }
-    return sourceMap[location]
-  }
-
-  /// Returns the location to show for a finding. If the proposal added the subject, such as a new
-  /// store, returns the location of its first data item in the user's spec.
-  func location(of finding: Finding) -> SourceLocation {
-    guard let sourceMap else { return finding.location }
-    let names = ["data", "touches"].flatMap(finding.subject.names(of:))
-    let items = analysis.facts.all(.data).filter { names.contains($0.name) }.map {
-      SourceLocation(file: analysis.facts.file, span: $0.span)
-    }
-    return ([finding.location] + items).lazy.compactMap { sourceMap[$0] }.first ?? sourceMap.start
-  }
 
   /// Returns a finding's fix, checked in isolation from the other fixes. Callers must not show the
   /// fix if its `failure` is set.
@@ -169,6 +144,24 @@ package struct Report: Sendable {
   /// Whether the fix of a finding comes from the model checker and passed the full analysis.
   func hasModelCheckedFix(_ finding: Finding) -> Bool {
     checkedFix(for: finding).map { $0.fix.isFromModelChecker && $0.failure == nil } ?? false
+  }
+
+  package var sourceName: String { analysis.facts.file.name }
+
+  /// The spec's file paths, for use in suggested commands.
+  var fileArguments: String {
+    sourceName.hasPrefix("<")
+      ? "SPEC" : analysis.facts.file.files.map { Shell.quoted($0.name) }.joined(separator: " ")
+  }
+
+  /// Turns the analysis, its plan and its target into the plain values that all renderers use.
+  ///
+  /// - Parameter triage: The comparison of the findings with a baseline, if there is one.
+  package func result(_ detail: ReportResult.Detail = .data, triage: Triage? = nil) -> ReportResult
+  {
+    let builder = ResultBuilder(self, detail: detail)
+    let result = builder.result(triage: triage)
+    return proposal.map { AdviceResult($0, builder).replacing(result) } ?? result
   }
 
   package var counts: FindingCounts {

@@ -1,3 +1,4 @@
+import Knowledge
 import Analysis
 import Design
 import Evidence
@@ -46,8 +47,9 @@ extension ReportedEvidence {
 }
 
 extension Report {
-  /// The major steps with their patches, and the decisions in use.
-  var plannedRecommendations: Recommendations {
+  /// What to benchmark: the decisions of the advice, or else the major steps and the decisions in use.
+  package var recommendations: Recommendations {
+    if let proposal { return proposal.recommendations }
     let (plan, prose) = (plan(), Prose(analysis))
     let steps = plan.steps.indices.prefix(ReportResult.rowLimit).flatMap {
       StepPart.all(of: $0, in: plan, prose: prose)
@@ -59,12 +61,20 @@ extension Report {
 }
 
 extension Approach {
-  /// The decisions of the headline, followed by all decisions.
+  /// The two decisions that avoid the worst harm, followed by all decisions.
   var leading: [Recommendations.Decision] {
-    facts.leading.map { fact in
+    let all = AvoidedHarm.allCases.flatMap { harm in
+      decisions.flatMap { decision in
+        decision.avoided.filter { $0.harm == harm }.map { (decision: decision, use: $0) }
+      }
+    }
+    let worst = all.groups(by: \.decision.option.id).prefix(2).flatMap { alike in
+      alike.filter { $0.use.harm == alike[0].use.harm }
+    }
+    return worst.map { decision, use in
       .init(
-        topic: fact.topic, option: fact.option, subjects: [fact.subject], harm: fact.harm,
-        split: fact.split.map { ($0.perSecond, $0.hold, $0.rows) })
+        topic: decision.topic.id, option: decision.option.id, subjects: [use.subject],
+        harm: use.harm)
     } + decisions.map { .init(topic: $0.topic.id, option: $0.option.id, subjects: $0.subjects) }
   }
 }

@@ -40,7 +40,8 @@ package struct RecordedReport: Sendable {
     {
       (nil, [Diagnostic(message, at: nil, fileName: fileName, help: help)])
     }
-    guard case .int(let version)? = document["dsdesign"], document["operations"]?.items != nil,
+    guard case .int(let version)? = document["dsdesign"],
+      document["system"] != nil || document["operations"]?.items != nil,
       let listed = document["findings"]?.items
     else { return failed("this JSON is not a dsdesign report") }
     guard (1...currentVersion).contains(version) else {

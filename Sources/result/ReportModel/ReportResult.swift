@@ -48,26 +48,28 @@ package struct ReportResult: Sendable {
   package var plan: Once<ReportedPlan>
   /// The target design; `nil` if there is no spec, or the spec is too large.
   package var target: Once<ReportedTarget?>
-  package var tradeOffs: Once<ReportedTradeOffs>
-  package let failures: Once<ReportedFailures>
-  package let figures: Once<ReportedFigures>
+
+  package var failures: Once<ReportedFailures>
+  package var figures: Once<ReportedFigures>
   package var charts: Once<ReportedCharts>
-  package let evidence: ReportedEvidence
+  package var evidence: ReportedEvidence
   package var followUp: Once<ReportedFollowUp>
   /// All findings, most important first and accepted risks last.
   package let findings: Once<[ReportedFinding]>
-  /// One step per cause of open findings. Unlike `plan`, this always includes minor findings and a
-  /// proposal's findings.
+  /// One step per cause of open findings. Unlike `plan`, this always includes minor findings.
   package let problems: Once<[ReportedStep]>
   /// `problems` without explanations and alternatives.
   package let briefProblems: Once<[ReportedStep]>
   package let risks: Once<[ReportedRisk]>
   /// Everything that was checked, by kind and then in the order of the spec.
   package let subjects: Once<[ReportedSubject]>
-  package let review: Once<ReviewContent>
-  package let records: @Sendable () -> ReportedRecords
+  package var review: Once<ReviewContent>
+  package var records: @Sendable () -> ReportedRecords
   /// The facts, estimates and derivations behind the result, by their keys in the JSON report.
-  package let data: @Sendable (_ withFixes: Bool) -> [String: JSONSection]
+  package var data: @Sendable (_ withFixes: Bool) -> [String: JSONSection]
+  /// The advice, if the system has no architecture yet. `plan` then has only the findings on what
+  /// the spec declares.
+  package var advice: Once<ReportedAdvice>?
   /// The comparison with the alternatives to this design, if a review has any.
   package var options: ReportedOptions?
 
@@ -77,7 +79,7 @@ package struct ReportResult: Sendable {
     requirements: Once<[ReportedRequirement]>, conflicts: Once<[ReportedConflict]>,
     context: Once<ReportedContext>, approach: Once<ReportedApproach>,
     recommendation: Once<ReportedRecommendation>, plan: Once<ReportedPlan>,
-    target: Once<ReportedTarget?>, tradeOffs: Once<ReportedTradeOffs>,
+    target: Once<ReportedTarget?>,
     failures: Once<ReportedFailures>, figures: Once<ReportedFigures>, charts: Once<ReportedCharts>,
     evidence: ReportedEvidence, followUp: Once<ReportedFollowUp>, findings: Once<[ReportedFinding]>,
     problems: Once<[ReportedStep]>, briefProblems: Once<[ReportedStep]>,
@@ -89,7 +91,7 @@ package struct ReportResult: Sendable {
     (self.isCompared, self.counts, self.verdict) = (isCompared, counts, verdict)
     (self.requirements, self.conflicts, self.context) = (requirements, conflicts, context)
     (self.approach, self.recommendation, self.plan) = (approach, recommendation, plan)
-    (self.target, self.tradeOffs, self.failures) = (target, tradeOffs, failures)
+    (self.target, self.failures) = (target, failures)
     (self.figures, self.charts, self.evidence) = (figures, charts, evidence)
     (self.followUp, self.findings, self.problems) = (followUp, findings, problems)
     (self.briefProblems, self.risks, self.subjects) = (briefProblems, risks, subjects)
@@ -109,20 +111,21 @@ package struct ReportResult: Sendable {
 package struct ReportedSystem: Sendable {
   /// The system's name, as plain text.
   package let name: String
-  /// The analyzed spec, which for a proposal exists only in memory, and the name of the user's spec.
+
   package let file: SourceFile
-  package let sourceName: String
+
   /// Whether the system was read from a spec rather than from deployment files.
   package let hasSpec: Bool
-  /// Whether the result describes a proposed architecture for a system that has none.
+  /// Whether the result is the advice for a system that has no architecture.
   package var isProposal = false
+  package var hasStores = true
   /// The date against which accepted risks were checked, as plain text.
   package let date: String?
 
   package init(
-    name: String, file: SourceFile, sourceName: String, hasSpec: Bool, date: String?
+    name: String, file: SourceFile, hasSpec: Bool, date: String?
   ) {
-    (self.name, self.file, self.sourceName, self.hasSpec) = (name, file, sourceName, hasSpec)
+    (self.name, self.file, self.hasSpec) = (name, file, hasSpec)
     self.date = date
   }
 }

@@ -4,97 +4,58 @@ import Knowledge
 package struct ReportedContext: Sendable {
   /// Paragraphs on the system and its blueprints.
   package var summary: [String] = []
-  /// What makes a new system hard to design.
-  package var hardParts: [String] = []
-  /// The sizes in the spec that contradict each other.
-  package var implausibleSizes: [String] = []
   /// The omitted values for which the analysis assumes the worse case.
   package var cautiousAssumptions: [String] = []
   /// A sentence on the assumed client locations; `nil` if they affect no result.
   package var clients: String?
   /// How other spellings were read, and what was left out.
   package var interpretation: [String] = []
-  /// The open problems of a proposal, other than unmet requirements.
-  package var shortfalls: [String] = []
 
   package init() {}
 }
 
-/// The decisions of a proposal, or those that an existing system has made.
+/// The decisions of the advice, or those that an existing system has made.
 package struct ReportedApproach: Sendable {
   package struct Decision: Sendable {
-    package let aspect: DesignTopic
+    /// The question that it answers; `nil` for one of the user's own topics, a guard or a load sum.
+    package let aspect: DesignTopic?
     /// The IDs of the topic and of the chosen option.
     package let topic: String
     package let option: String
     package let title: String
     package let subjects: [String]
-    /// Whether the pattern is only an outline: the spec does not list its steps, so it was not
-    /// checked.
-    package let isToImplement: Bool
-    package let summary: String
+    /// Whether it is advised, and so still to be built.
+    package var isToImplement = false
+    package var summary = ""
     /// The option's configuration for the spec's topology.
-    package let parameters: [String]
+    package var parameters: [String] = []
     /// The reasons for the option, strongest first.
-    package let reasons: [(kind: Reason, text: String)]
-    package let alternative: String?
-    package let costs: [String]
+    package var reasons: [(kind: Reason, text: String)] = []
+    package var alternative: String?
+    package var costs: [String] = []
     /// The conditions for revisiting the decision.
-    package let revisit: [String]
+    package var revisit: [String] = []
     /// The handbook page that explains the option.
-    package let page: String?
-    /// The parameters that the default report of a proposal prints.
-    package let abridged: [String]
-    /// Whether a requirement or a figure rules out a simpler option.
-    package let isDeciding: Bool
+    package var page: String?
+    /// Its counts, rates per second and timers in seconds, by name.
+    package var figures: [(name: String, value: Double)] = []
+    /// The spec key that would settle an open choice.
+    package var openKey: String?
 
     package init(
-      aspect: DesignTopic, topic: String, option: String, title: String, subjects: [String],
-      isToImplement: Bool, summary: String, parameters: [String],
-      reasons: [(kind: Reason, text: String)], alternative: String?, costs: [String],
-      revisit: [String], page: String?, abridged: [String], isDeciding: Bool
+      aspect: DesignTopic?, topic: String, option: String, title: String, subjects: [String]
     ) {
-      (self.aspect, self.topic, self.option, self.title) = (aspect, topic, option, title)
-      (self.subjects, self.isToImplement, self.summary) = (subjects, isToImplement, summary)
-      (self.parameters, self.reasons, self.alternative) = (parameters, reasons, alternative)
-      (self.costs, self.revisit, self.page) = (costs, revisit, page)
-      (self.abridged, self.isDeciding) = (abridged, isDeciding)
+      (self.aspect, self.topic, self.option) = (aspect, topic, option)
+      (self.title, self.subjects) = (title, subjects)
     }
   }
 
-  package enum Reason: String, Sendable { case argument, requirement, simplest }
-
-  /// A store that a proposal needs.
-  package struct Store: Sendable {
-    package let name: String
-    package let mustProvide: [String]
-    /// The products that work as the store does and meet the same requirements, as plain text. `nodes`
-    /// is a product's number of nodes, if that differs.
-    package let examples: [(product: String, isManaged: Bool, nodes: Int?)]
-    /// The mechanisms that the application builds on the store.
-    package let additions: [String]
-
-    package init(
-      name: String, mustProvide: [String],
-      examples: [(product: String, isManaged: Bool, nodes: Int?)],
-      additions: [String]
-    ) {
-      (self.name, self.mustProvide, self.examples) = (name, mustProvide, examples)
-      self.additions = additions
-    }
-  }
+  package enum Reason: String, Sendable { case argument, requirement }
 
   /// The decisions, starting with the most influential.
   package let decisions: [Decision]
-  package var stores: [Store] = []
-  /// The stores for which the report names products as examples.
-  package var storesWithExamples: [Store] = []
-  /// The common mechanisms, such as consensus, that a proposal does not need.
-  package var unneeded: [String] = []
 
-  package init(decisions: [Decision]) {
-    self.decisions = decisions
-  }
+  package init(decisions: [Decision]) { self.decisions = decisions }
 }
 
 /// The design decisions that the plan changes, and those that it keeps.
@@ -168,38 +129,15 @@ package struct OperationTable: Sendable {
 package struct ReportedTarget: Sendable {
   /// The design in a sentence or two.
   package let summary: String
-  /// Whether the requirements of a new system rule out every design.
-  package let isImpossible: Bool
   /// Blocks of Markdown for each use of a blueprint.
   package var blueprints: [String] = []
-  /// One instruction for each new store.
-  package var storeSteps: [String] = []
   /// The stages of a migration. `migrationQuestion` says what the user must find out before it.
   package var migration: [String] = []
   package var migrationQuestion: String?
-  package var skillGaps: [String] = []
 
-  package init(summary: String, isImpossible: Bool) {
-    (self.summary, self.isImpossible) = (summary, isImpossible)
+  package init(summary: String) {
+    self.summary = summary
   }
-}
-
-package struct ReportedTradeOffs: Sendable {
-  /// The design's limitations, the rejected designs, and the conditions for revisiting the design.
-  package var limits: [String] = []
-  /// Blocks of Markdown for each blueprint.
-  package var blueprints: [String] = []
-  /// The table rows for the chosen design and its alternatives. The columns are the name, the
-  /// requirement status, the price, the component count and the verdict.
-  package var candidates: [[String]] = []
-  /// The rows of the cost breakdown. The columns are the component, its sizing and its price.
-  package var costs: [[String]] = []
-  package var costMethod = ""
-  /// The example products on which the price of a vendor-free approach is based.
-  package var exampleDeployment: String?
-  package var hasStores = true
-
-  package init() {}
 }
 
 /// The work that remains for the user after all of the report's steps are done.
@@ -222,8 +160,6 @@ package struct ReportedFollowUp: Sendable {
 
   /// What the user must do if the spec is unfinished. No other property is then set.
   package var instruction: String?
-  /// The subjects whose protocol is only outlined, so that the user must still decide its details.
-  package var outlined: [String] = []
   package var unsettled: Unverified?
   /// A clause for each thing that the analysis did not check.
   package var unchecked: [String] = []

@@ -39,40 +39,21 @@ package struct ReportedCharts: Sendable {
     }
   }
 
-  package struct Candidate: Sendable {
-    /// The design's name, as Markdown.
-    package let title: String
-    package let dollars: Double
-    package let costText: String
-    /// The p99 of each request, and whether it is only a lower bound.
-    package let latencies: [(operation: String, p99: Double, isBound: Bool)]
-
-    package init(
-      title: String, dollars: Double, costText: String,
-      latencies: [(operation: String, p99: Double, isBound: Bool)]
-    ) {
-      (self.title, self.dollars, self.costText) = (title, dollars, costText)
-      self.latencies = latencies
-    }
-  }
-
   package let topology: TopologyLayout
   package let dataFlow: FlowDiagram
   package let lifecycles: [LifecycleDiagram]
   package let latencies: [Latency]
   package let staleness: [Staleness]
-  /// The chosen design, followed by its alternatives.
-  package let candidates: Once<[Candidate]>
   /// The operations that the table of guarantees shows.
   package let operations: [String]
 
   package init(
     topology: TopologyLayout, dataFlow: FlowDiagram, lifecycles: [LifecycleDiagram],
-    latencies: [Latency], staleness: [Staleness], candidates: Once<[Candidate]>,
+    latencies: [Latency], staleness: [Staleness],
     operations: [String]
   ) {
     (self.topology, self.dataFlow, self.lifecycles) = (topology, dataFlow, lifecycles)
-    (self.latencies, self.staleness, self.candidates) = (latencies, staleness, candidates)
+    (self.latencies, self.staleness) = (latencies, staleness)
     self.operations = operations
   }
 }

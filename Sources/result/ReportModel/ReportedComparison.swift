@@ -13,18 +13,19 @@ package struct ReportedComparison: Sendable {
     package let problems: [String]
     /// The p99 latency of each request; `nil` if the spec lacks the inputs for an estimate.
     package let latencies: [(operation: String, milliseconds: Double?)]
-    package let score: JSONValue
+    /// The monthly cost and the parts to run.
+    package let cost: JSONValue
 
     package init(
       title: String, isProposal: Bool, stores: [(name: String, product: String)],
       requirements: [(subject: String, key: String, status: ReportedRequirement.Status)],
       problems: [String],
       latencies: [(operation: String, milliseconds: Double?)],
-      score: JSONValue
+      cost: JSONValue
     ) {
       (self.title, self.isProposal, self.stores) = (title, isProposal, stores)
       (self.requirements, self.problems, self.latencies) = (requirements, problems, latencies)
-      self.score = score
+      self.cost = cost
     }
   }
 

@@ -47,7 +47,12 @@ package struct ReportedRecords {
   /// made. An existing decision record for such a pair is not marked as deprecated.
   package let questions: [(topic: String, subject: String)]
 
-  package init(choices: [Choice], questions: [(topic: String, subject: String)]) {
-    (self.choices, self.questions) = (choices, questions)
+  /// The topics that this review decides. A record of any other topic is left alone.
+  package let topics: Set<String>
+
+  package init(
+    choices: [Choice], questions: [(topic: String, subject: String)], topics: Set<String>
+  ) {
+    (self.choices, self.questions, self.topics) = (choices, questions, topics)
   }
 }

@@ -11,8 +11,6 @@ package struct ReportedStep: Sendable {
   package var number = 0
   /// The title of the main finding's rule or, in a proposal, of the part to build.
   package let title: String
-  /// What a proposal's step builds; `nil` if the step has no test.
-  package var part: Part?
 
   // MARK: The problem
 
@@ -55,8 +53,6 @@ package struct ReportedStep: Sendable {
   package var earlierProblems: String?
   /// What to do, in order. All of it is required.
   package let actions: [Action]
-  /// The instruction of a proposal without the details that only a full report has.
-  package var abridged: String?
   package var check = Check.none
   /// The checked edits of the spec as plain text, such as `operations.pay.guard: row-lock`.
   package var edits: [String] = []
@@ -67,7 +63,6 @@ package struct ReportedStep: Sendable {
   package var checkNote: String?
   /// The configuration, SQL or API call for the product in use.
   package var snippets: [Snippet] = []
-  package var lifecycle: LifecycleDiagram?
   /// A paragraph for each decision, fact or test that only the user can supply.
   package var needs: [String] = []
   /// For a presumed finding, how to declare the safeguard if it already exists.
@@ -92,17 +87,6 @@ package struct ReportedStep: Sendable {
 }
 
 extension ReportedStep {
-  package struct Part: Sendable {
-    /// A key that is unique in the plan, and depends on neither the title nor the number of the step.
-    /// Checklist answers are saved under it.
-    package let id: String
-    /// The names of the stores, data items and operations that the part is for.
-    package let subjects: [String]
-
-    package init(_ id: String, for subjects: [String] = []) {
-      (self.id, self.subjects) = (id, subjects)
-    }
-  }
 
   package struct Action: Sendable {
     /// The problem that remains after the earlier actions, and that this one solves.

@@ -9,6 +9,8 @@ package struct ReportedVerdict: Sendable {
     case incomplete
     case toVerify = "needs-verification"
     case atRisk = "at-risk"
+    /// The advice has no open choice and no conflict. It is not checked, and so not approved.
+    case recommended
     case nothingSerious = "no-serious-problem-reported"
     case nothingFound = "no-problem-found"
   }

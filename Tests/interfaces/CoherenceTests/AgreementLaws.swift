@@ -141,7 +141,7 @@ import Testing
       operations: {put: {writes: [rows], rate: 5/s}}
       """
     let analysis = try Session().analyze([SourceFile(name: "system.yaml", text: text)]).analysis
-    let compared = try #require(ScoredDesign(analysis).requirements.first { $0.key == "budget" })
+    let compared = try #require(ComparedDesign(analysis).requirements.first { $0.key == "budget" })
     #expect((compared.status == .met) == analysis.requirements.stated[0].conclusion.holds)
   }
 }

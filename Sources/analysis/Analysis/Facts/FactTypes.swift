@@ -69,9 +69,6 @@ struct RecordLayout<Context>: Sendable {
 
 /// The record types that expressions can read.
 package enum FactTypes {
-  private static let decided = RecordField(
-    name: "decided", type: .map(key: .string, value: .string),
-    meaning: "The option chosen for each decision topic.")
   private static let needs = RecordField(
     name: "needs", type: .record("needs"), meaning: "Its requirements, both specified and inferred."
   )
@@ -135,42 +132,40 @@ package enum FactTypes {
     ],
     late: [
       (OperationNumberFacts.all.map(\.field) + CatalogFacts.settingFields, .requirements),
-      ([needs] + verdicts, .decisions),
-      (conflicts + [decided] + BudgetFacts.operationFields + MarginFacts.fields, .findings),
+      ([needs] + verdicts, .findings),
+      (conflicts + BudgetFacts.operationFields + MarginFacts.fields, .findings),
     ])
   static let data = RecordLayout(
     "data", stated: DataItem.fields, computed: DataFacts.all,
     late: [
-      ([needs], .decisions), ([decided] + BudgetFacts.dataFields + MarginFacts.fields, .findings),
+      ([needs], .findings), (BudgetFacts.dataFields + MarginFacts.fields, .findings),
     ])
   static let store = RecordLayout(
     "store", stated: Store.fields, computed: StoreFacts.all + ComponentFacts.all(StoreNode.self),
     late: [
       (CatalogFacts.fields + FitFacts.fields + DeployabilityFacts.fields, .requirements),
       (
-        [decided] + BudgetFacts.storeFields + MarginFacts.fields + FaultFacts.storeFields, .findings
+        BudgetFacts.storeFields + MarginFacts.fields + FaultFacts.storeFields, .findings
       ),
     ])
   static let service = RecordLayout(
     "service", stated: Service.fields,
     computed: ServiceFacts.all + ComponentFacts.all(ServiceNode.self) + FaultFacts.service,
     late: [
-      ([decided] + BudgetFacts.fields + MarginFacts.fields + FaultFacts.serviceFields, .findings)
+      (BudgetFacts.fields + MarginFacts.fields + FaultFacts.serviceFields, .findings)
     ])
   static let coordination = RecordLayout(
     "coordination", stated: Coordination.fields, computed: CoordinationFacts.all,
-    late: [([decided] + MarginFacts.timerFields, .findings)])
+    late: [(MarginFacts.timerFields, .findings)])
   static let detection = RecordLayout(
     "failure_detection", stated: FailureDetection.fields, computed: DetectionFacts.all,
-    late: [([decided] + MarginFacts.timerFields, .findings)])
+    late: [(MarginFacts.timerFields, .findings)])
   static let change = RecordLayout(
-    "change", stated: Change.fields, computed: ActorFacts.changes, late: [([decided], .findings)])
+    "change", stated: Change.fields, computed: ActorFacts.changes)
   static let automation = RecordLayout(
-    "automation", stated: Automation.fields, computed: ActorFacts.automation,
-    late: [([decided], .findings)])
+    "automation", stated: Automation.fields, computed: ActorFacts.automation)
   static let system = RecordLayout(
-    "system", stated: SystemInfo.fields + topLevel, computed: SystemFacts.all,
-    late: [([decided], .findings)])
+    "system", stated: SystemInfo.fields + topLevel, computed: SystemFacts.all)
   static let topology = RecordLayout(
     "topology", stated: Topology.fields, computed: SystemFacts.topology,
     linked: [

@@ -39,7 +39,7 @@ package struct ExampleRunner {
         runPresumed(rule, &outcome)
       }
       for rule in knowledge.requirements where ids.contains(rule.id) { run(rule, &outcome) }
-      for topic in knowledge.decisions where ids.contains(topic.id) { run(topic, &outcome) }
+
     }
     return outcome
   }
@@ -139,35 +139,6 @@ package struct ExampleRunner {
           node, rule.examples.file!, &outcome)
       }
     }
-  }
-
-  private func run(_ topic: DecisionTopic, _ outcome: inout Outcome) {
-    for example in topic.examples {
-      guard let analysis = analyze(example.system, example.file, topic.id, &outcome) else {
-        continue
-      }
-      for (subject, option) in example.chooses {
-        let decision = analysis.decisions.first {
-          $0.topic.id == topic.id && $0.subject.name == subject
-        }
-        if decision?.option.id == option {
-          outcome.passed += 1
-        } else {
-          let chosen =
-            decision.map { "chooses '\($0.option.id)' (scores: \(scores($0)))" } ?? "does not apply"
-          fail(
-            "'\(topic.id)' for '\(subject)' \(chosen); expected \(option.map { "'\($0)'" } ?? "no decision")",
-            example.system, example.file, &outcome)
-        }
-      }
-    }
-  }
-
-  private func scores(_ decision: Decision) -> String {
-    decision.verdicts.map { verdict in
-      let id = decision.topic.options[verdict.option].id
-      return verdict.excluded.isEmpty ? "\(id) \(verdict.score)" : "\(id) excluded"
-    }.joined(separator: ", ")
   }
 
   private func analyze(

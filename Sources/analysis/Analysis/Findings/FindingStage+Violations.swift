@@ -86,7 +86,7 @@ extension Question {
       Question(
         words: BoundText(template, of: subject, in: facts, literal: text),
         meaning: "The operations that handle its calls.",
-        facts: callers.map { "\($1.record.path).invokes" }, couldReveal: [], couldChange: [],
+        facts: callers.map { "\($1.record.path).invokes" }, couldReveal: [],
         answers: [])
     ]
   }
@@ -100,7 +100,7 @@ extension Question {
         words: BoundText(
           rule.message, of: subject, in: facts, literal: ValueText.markingNames(in: text)),
         meaning: "The states of a row, and the transitions between them.",
-        facts: ["\(subject.record.path).states"], couldReveal: [rule], couldChange: [], answers: [])
+        facts: ["\(subject.record.path).states"], couldReveal: [rule], answers: [])
     }
   }
 }

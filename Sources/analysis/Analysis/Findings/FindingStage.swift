@@ -74,7 +74,7 @@ struct FindingStage {
               .isTrue
         }.map { presumptions[$0.presumption] }
         guard let presumption else {
-          questions.note(unknown, dependent: .finding(rule), of: subject)
+          questions.note(unknown, rule: rule, of: subject)
           return
         }
         if practices[presumption.id] != true {

@@ -7,10 +7,10 @@ import Verification
 extension Analyzer {
   /// The questions whose answers could change a result.
   ///
-  /// - Parameter open: The unknown facts that the rules and decisions read.
+  /// - Parameter open: The unknown facts that the rules read.
   func questions(about results: Analysis.Results, open: [OpenQuestions]) -> [Question] {
     let facts = results.facts
-    let stage = QuestionStage(facts: facts, knowledge: knowledge, decisions: results.decisions)
+    let stage = QuestionStage(facts: facts, knowledge: knowledge)
     return Question.ofAmbiguousCalls(facts: facts, rules: knowledge.findings)
       + Question.ofTransitions(results.verification, facts: facts)
       + (BudgetQuestions(facts: facts, knowledge: knowledge).questions + stage.questions(open))
@@ -22,7 +22,7 @@ extension Analyzer {
     let graph = results.facts.graph
     return versionAssumptions(graph, results.findings) + graph.stores.flatMap(Assumption.ofSettings)
       + Assumption.ofRoutes(graph, known: knowledge.regions)
-      + usedDefaults(results.facts, results.findings, results.decisions)
+      + usedDefaults(results.facts, results.findings)
   }
 
   /// Returns an assumption for each store that has no specified version and whose product had
@@ -42,10 +42,7 @@ extension Analyzer {
     }
   }
 
-  private func usedDefaults(
-    _ facts: FactBase, _ findings: [Finding],
-    _ decisions: [Decision]
-  ) -> [Assumption] {
+  private func usedDefaults(_ facts: FactBase, _ findings: [Finding]) -> [Assumption] {
     var stage = AssumptionStage()
     var traced: [String: Int] = [:]
     /// Counts one result of the rule, and returns whether enough of its results have been sampled.
@@ -58,15 +55,6 @@ extension Analyzer {
       stage.note(
         finding.rule.when.trace(facts.bindings(finding.subject)).1, in: facts,
         usedBy: finding.rule.id)
-    }
-    for decision in decisions where !isEnough(decision.topic.id) {
-      let bindings = facts.bindings(decision.subject)
-      let verdict = decision.verdicts[decision.choice]
-      for index in verdict.supported {
-        stage.note(
-          decision.option.supported[index].when.trace(bindings).1, in: facts,
-          usedBy: decision.topic.id)
-      }
     }
     return stage.assumptions
   }

@@ -47,6 +47,6 @@ struct BudgetQuestions {
     return Question(
       words: facts.bind(text.asks, supposed), meaning: record.type.fields[index].meaning,
       facts: [guess.path], couldReveal: revealed.sorted { $0.severity > $1.severity },
-      couldChange: [], answers: [])
+      answers: [])
   }
 }

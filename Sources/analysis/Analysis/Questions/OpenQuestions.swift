@@ -1,97 +1,86 @@
 import Expressions
 import Knowledge
 
-/// The unspecified facts that caused conditions to evaluate to unknown, and the rules and decision
-/// topics that depend on those facts.
+/// The unspecified facts that caused conditions to evaluate to unknown, and the rules that depend on
+/// them. A rule is given by its index among the finding rules.
 struct OpenQuestions {
-  /// A finding rule or decision topic that depends on an unknown fact.
-  enum Dependent: Hashable {
-    case finding(Int)
-    case decision(Int)
-  }
-
   /// One field of a record type, with every record in which it is unknown.
   struct UnknownField {
     private(set) var facts: [FactReference] = []
-    private(set) var dependents: [Dependent] = []
+    private(set) var rules: [Int] = []
     private(set) var cases: [Case] = []
-    /// For each fact, a bit set of the rules and topics in `dependents` that depend on it. If there are
+    /// For each fact, a bit set of the rules in `rules` that depend on it. If there are
     /// more than 64, the rest share the last bit.
-    private var dependentBits: [UInt64] = []
+    private var ruleBits: [UInt64] = []
     private var seen: [ObjectIdentifier: Int] = [:]
-    private var caseCounts: [Dependent: Int] = [:]
+    private var caseCounts: [Int: Int] = [:]
 
-    /// The number of subjects that are sampled for each dependent rule or topic. A large system has
+    /// The number of subjects that are sampled for each rule. A large system has
     /// thousands of subjects.
     private static let sampleLimit = 3
 
     mutating func add(_ new: Case) {
-      guard caseCounts[new.dependent, default: 0] < Self.sampleLimit else { return }
-      caseCounts[new.dependent, default: 0] += 1
+      guard caseCounts[new.rule, default: 0] < Self.sampleLimit else { return }
+      caseCounts[new.rule, default: 0] += 1
       cases.append(new)
     }
 
-    /// Records that a rule or topic depends on `fact`. The rule or topic must already have been
+    /// Records that a rule depends on `fact`. The rule must already have been
     /// added.
-    mutating func add(_ fact: FactReference, for dependent: Dependent) {
-      let bit = dependents.firstIndex(of: dependent).map(Self.bit) ?? 0
+    mutating func add(_ fact: FactReference, for rule: Int) {
+      let bit = rules.firstIndex(of: rule).map(Self.bit) ?? 0
       // Subjects arrive in order, so this is usually the previous fact or a new one.
       if let last = facts.last, last.record === fact.record {
-        dependentBits[facts.count - 1] |= bit
+        ruleBits[facts.count - 1] |= bit
         return
       }
       let index = seen[ObjectIdentifier(fact.record)] ?? facts.count
       if index == facts.count {
         seen[ObjectIdentifier(fact.record)] = index
         facts.append(fact)
-        dependentBits.append(0)
+        ruleBits.append(0)
       }
-      dependentBits[index] |= bit
+      ruleBits[index] |= bit
     }
 
-    mutating func add(_ dependent: Dependent) {
-      if !dependents.contains(dependent) { dependents.append(dependent) }
+    mutating func add(_ rule: Int) {
+      if !rules.contains(rule) { rules.append(rule) }
     }
 
     /// Merges the results for the same field from another part of the analysis.
     mutating func add(_ other: UnknownField) {
-      for dependent in other.dependents { add(dependent) }
-      for (fact, bits) in zip(other.facts, other.dependentBits) {
-        for (index, dependent) in other.dependents.enumerated() where bits & Self.bit(index) != 0 {
-          add(fact, for: dependent)
+      for rule in other.rules { add(rule) }
+      for (fact, bits) in zip(other.facts, other.ruleBits) {
+        for (index, rule) in other.rules.enumerated() where bits & Self.bit(index) != 0 {
+          add(fact, for: rule)
         }
       }
       for item in other.cases { add(item) }
     }
 
-    /// Returns the facts that any of the given rules and topics depends on.
-    func facts(for wanted: Set<Dependent>) -> [FactReference] {
-      let bits = self.bits(of: wanted)
-      return zip(facts, dependentBits).filter { $0.1 & bits != 0 }.map(\.0)
+    /// The facts that a rule depends on.
+    func facts(for rule: Int) -> [FactReference] {
+      let bit = bit(of: rule)
+      return zip(facts, ruleBits).filter { $0.1 & bit != 0 }.map(\.0)
     }
 
-    /// Returns the sampled cases whose fact is needed by at least one rule or decision topic in
-    /// `wanted`.
-    func cases(for wanted: Set<Dependent>) -> [Case] {
-      let bits = self.bits(of: wanted)
+    /// The sampled cases whose fact a rule depends on.
+    func cases(for rule: Int) -> [Case] {
+      let bit = bit(of: rule)
       return cases.filter { item in
         guard let index = seen[ObjectIdentifier(item.fact.record)] else { return false }
-        return dependentBits[index] & bits != 0
+        return ruleBits[index] & bit != 0
       }
     }
 
-    private func bits(of wanted: Set<Dependent>) -> UInt64 {
-      dependents.enumerated().reduce(UInt64(0)) { bits, dependent in
-        wanted.contains(dependent.element) ? bits | Self.bit(dependent.offset) : bits
-      }
-    }
+    private func bit(of rule: Int) -> UInt64 { rules.firstIndex(of: rule).map(Self.bit) ?? 0 }
 
     private static func bit(_ fieldIndex: Int) -> UInt64 { 1 << UInt64(min(fieldIndex, 63)) }
   }
 
-  /// A dependency of one rule or topic on one fact, for one subject.
+  /// A dependency of one rule on one fact, for one subject.
   struct Case {
-    let dependent: Dependent
+    let rule: Int
     let subject: Subject
     let fact: FactReference
   }
@@ -115,25 +104,25 @@ struct OpenQuestions {
   private(set) var order: [Key] = []
   private(set) var open: [UnknownField] = []
   private var fieldIndices: [Key: Int] = [:]
-  /// The index of the field that each rule or topic most recently depended on. The next subject
+  /// The index of the field that each rule most recently depended on. The next subject
   /// usually needs the same field.
-  private var last: [Dependent: Int] = [:]
+  private var last: [Int: Int] = [:]
 
-  /// Records that a rule or topic depends on the first unknown fact. Only the first fact is
+  /// Records that a rule depends on the first unknown fact. Only the first fact is
   /// recorded because questions are asked one at a time.
-  mutating func note(_ unknown: UnknownFacts, dependent: Dependent, of subject: Subject) {
+  mutating func note(_ unknown: UnknownFacts, rule: Int, of subject: Subject) {
     guard let fact = unknown.first, !fact.asksAboutAbsentLeader else { return }
     let key = Key(fact)
     let index: Int
-    if let known = last[dependent], order[known] == key {
+    if let known = last[rule], order[known] == key {
       index = known
     } else {
       index = self.fieldIndex(of: key)
-      last[dependent] = index
-      open[index].add(dependent)
+      last[rule] = index
+      open[index].add(rule)
     }
-    open[index].add(fact, for: dependent)
-    open[index].add(Case(dependent: dependent, subject: subject, fact: fact))
+    open[index].add(fact, for: rule)
+    open[index].add(Case(rule: rule, subject: subject, fact: fact))
   }
 
   /// Merges the open questions from another part of the analysis.

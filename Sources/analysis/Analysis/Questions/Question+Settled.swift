@@ -12,7 +12,7 @@ extension [Question] {
       return Question(
         words: question.words, meaning: question.meaning,
         facts: question.facts.filter { !settled.contains($0) }, couldReveal: question.couldReveal,
-        couldChange: question.couldChange, answers: question.answers,
+        answers: question.answers,
         asksForValue: question.asksForValue)
     }
   }

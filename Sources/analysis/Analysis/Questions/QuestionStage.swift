@@ -11,21 +11,19 @@ import SystemGraph
 struct QuestionStage {
   let facts: FactBase
   let knowledge: KnowledgeBase
-  /// The decisions that were made while the questions were unanswered.
-  let decisions: [Decision]
 
   func questions(_ open: [OpenQuestions]) -> [Question] {
     let all = open.reduce(into: OpenQuestions()) { $0.add($1) }
-    let taken = BaselineDecisions(decisions)
+
     let questions = Chunks.map(all.open, smallest: 8) { open in
-      open.compactMap { question($0, taken) }
+      open.compactMap(question)
     }.flatMap(\.self)
     let ranks = questions.map(rank)
     return questions.indices.sorted { (ranks[$1], $0) < (ranks[$0], $1) }.map { questions[$0] }
   }
 
   /// Ranks a question by the weight of the findings that it could reveal, with generic questions
-  /// last, and then by the number of rules and topics that depend on it.
+  /// last, and then by the number of rules that depend on it.
   private func rank(_ question: Question) -> Int {
     let isGeneric = knowledge.isAskedOfAll(question)
     let weight =
@@ -35,21 +33,20 @@ struct QuestionStage {
           : knowledge.category(of: rule)?.isUsual == true
             ? 2 : max(3, knowledge.weights.weight(of: rule))
       }.max() ?? 0
-    let dependents = question.couldReveal.count + question.couldChange.count
-    return weight * 1000 + min(dependents, 9) * 100 + (question.couldChange.isEmpty ? 0 : 50)
+    return weight * 1000 + min(question.couldReveal.count, 9)
   }
 
-  private func question(_ open: OpenQuestions.UnknownField, _ taken: BaselineDecisions) -> Question?
-  {
-    var effects = AnswerEffects(open, open.cases, self, taken)
-    guard !effects.reveals.isEmpty || !effects.changes.isEmpty else { return nil }
-    let primary = self.primaryDependents(effects)
+  private func question(_ open: OpenQuestions.UnknownField) -> Question? {
+    var effects = AnswerEffects(open, open.cases, self)
+    // The most severe finding that the question could reveal motivates it.
+    let worst = effects.reveals.min { Self.worse(knowledge.findings[$0], knowledge.findings[$1]) }
+    guard let primary = worst else { return nil }
     let unknowns = open.facts(for: primary).filter { !isServerKeyOfProcessMemory($0) }
     guard let first = unknowns.first else { return nil }
     // The question covers this field on only some subjects. Recompute its effects for those
     // subjects alone, because the answer does not affect the same field of other subjects.
     let cases = open.cases(for: primary)
-    if cases.count < open.cases.count { effects = AnswerEffects(open, cases, self, taken) }
+    if cases.count < open.cases.count { effects = AnswerEffects(open, cases, self) }
     let text = text(for: first)
     // A computed fact cannot be set in the spec, so the user can answer only if the knowledge base
     // has a question text for the fact.
@@ -58,7 +55,7 @@ struct QuestionStage {
       words: text.map { facts.bind($1.asks, $0) }, meaning: first.declaration.meaning,
       facts: unknowns.map { specPath(of: $0, text?.1) },
       couldReveal: effects.reveals.sorted().map { knowledge.findings[$0] }.sorted(by: Self.worse),
-      couldChange: effects.changes.sorted().map { knowledge.decisions[$0] },
+
       answers: effects.answers, asksForValue: text?.1.asksForValue == true)
   }
 
@@ -68,14 +65,6 @@ struct QuestionStage {
     let keys = facts.path(of: fact).split(separator: ".")
     return keys.count > 2 && keys[0] == "stores" && keys[2] != "cache"
       && facts.graph.store(String(keys[1]))?.isInProcess == true
-  }
-
-  /// Returns the rules or topics that motivate the question. The result is the most severe finding
-  /// that the question could reveal or, if there is none, the decisions that the question could
-  /// change.
-  private func primaryDependents(_ effects: AnswerEffects) -> Set<OpenQuestions.Dependent> {
-    let worst = effects.reveals.min { Self.worse(knowledge.findings[$0], knowledge.findings[$1]) }
-    return worst.map { [.finding($0)] } ?? Set(effects.changes.map { .decision($0) })
   }
 
   fileprivate static func worse(_ left: FindingRule, _ right: FindingRule) -> Bool {
@@ -150,32 +139,10 @@ extension KnowledgeBase {
   }
 }
 
-/// The decisions that were made while the questions were unanswered.
-private struct BaselineDecisions: Sendable {
-  private struct Key: Hashable {
-    let topic: String
-    let subject: ObjectIdentifier
-  }
-
-  private let decisions: [Key: Decision]
-
-  init(_ decisions: [Decision]) {
-    self.decisions = Dictionary(
-      decisions.map { (Key(topic: $0.topic.id, subject: ObjectIdentifier($0.subject.record)), $0) },
-      uniquingKeysWith: { first, _ in first })
-  }
-
-  subscript(topic: DecisionTopic, subject: Subject) -> Decision? {
-    decisions[Key(topic: topic.id, subject: ObjectIdentifier(subject.record))]
-  }
-}
-
 /// The effects of the possible answers to one question.
 private struct AnswerEffects {
   /// Finding rules above low severity that an answer triggers, or that could not be tested.
   var reveals: Set<Int> = []
-  /// Decisions that an answer changes, or that could not be tested.
-  var changes: Set<Int> = []
   var answers: [Question.Answer] = []
 
   /// The effect of one answer.
@@ -183,29 +150,34 @@ private struct AnswerEffects {
     var reveals: Set<Int> = []
     /// The finding rules that still depend on another unknown fact after this answer.
     var leavesOpen: Set<Int> = []
-    var changes: [Int: Int] = [:]
-    var isEmpty: Bool { reveals.isEmpty && leavesOpen.isEmpty && changes.isEmpty }
+    var isEmpty: Bool { reveals.isEmpty && leavesOpen.isEmpty }
   }
 
-  /// Computes the effects by reevaluating the rules and decisions in `cases` with each possible
+  /// Computes the effects by reevaluating the rules in `cases` with each possible
   /// value of the unknown field.
   init(
-    _ open: OpenQuestions.UnknownField, _ cases: [OpenQuestions.Case], _ stage: QuestionStage,
-    _ taken: BaselineDecisions
+    _ open: OpenQuestions.UnknownField, _ cases: [OpenQuestions.Case], _ stage: QuestionStage
   ) {
     let field = open.facts[0].declaration
     guard let candidates = Candidates(field) else {
-      for dependent in open.dependents { note(dependent, stage.knowledge) }
+      reveals = Set(open.rules.filter { stage.knowledge.findings[$0].severity > .low })
       return
     }
     var grouped: [(key: Effect, members: [Value])] = []
-    let trials = cases.map { Trial($0, stage, taken) }
+    let trials = cases.map { (item: $0, bindings: stage.facts.bindings($0.subject)) }
     for value in candidates.values {
       var effect = Effect()
-      // For a numeric fact, the report says only that some value affects a rule or topic, not which
-      // value. A rule or topic that an earlier value affected need not be evaluated again.
-      for trial in trials where candidates.isComplete || !isNoted(trial.item.dependent) {
-        add(trial, value, stage, &effect)
+      // For a numeric fact, the report says only that some value affects a rule, not which
+      // value. A rule that an earlier value affected need not be evaluated again.
+      for (item, bindings) in trials where candidates.isComplete || !reveals.contains(item.rule) {
+        let rule = stage.knowledge.findings[item.rule]
+        guard rule.severity > .low else { continue }
+        switch rule.when.evaluate(bindings, supposing: Supposition(item.fact, is: value)) {
+        case .bool(true): effect.reveals.insert(item.rule)
+        case .unknown: effect.leavesOpen.insert(item.rule)
+        default: continue
+        }
+        reveals.insert(item.rule)
       }
       grouped.add([value], to: effect)
     }
@@ -219,77 +191,7 @@ private struct AnswerEffects {
       }
       return Question.Answer(
         values: values.map(Candidates.text), reveals: rules(effect.reveals),
-        leavesOpen: rules(effect.leavesOpen.subtracting(effect.reveals)),
-        changes: effect.changes.sorted { $0.key < $1.key }.map { topic, option in
-          let topic = stage.knowledge.decisions[topic]
-          return (topic, topic.options[option])
-        })
-    }
-  }
-
-  private func isNoted(_ dependent: OpenQuestions.Dependent) -> Bool {
-    switch dependent {
-    case .finding(let index): reveals.contains(index)
-    case .decision(let index): changes.contains(index)
-    }
-  }
-
-  private mutating func note(_ dependent: OpenQuestions.Dependent, _ knowledge: KnowledgeBase) {
-    switch dependent {
-    case .finding(let index):
-      if knowledge.findings[index].severity > .low { reveals.insert(index) }
-    case .decision(let index): changes.insert(index)
-    }
-  }
-
-  /// A rule or topic that depends on the fact for one subject, along with the results that are the
-  /// same for every answer.
-  private struct Trial {
-    let item: OpenQuestions.Case
-    let bindings: [Value]
-    /// The decision made while the fact is unknown.
-    var taken: Decision?
-    var settled: [OptionVerdict?]?
-
-    init(_ item: OpenQuestions.Case, _ stage: QuestionStage, _ decisions: BaselineDecisions) {
-      self.item = item
-      bindings = stage.facts.bindings(item.subject)
-      if case .decision(let index) = item.dependent {
-        taken = decisions[stage.knowledge.decisions[index], item.subject]
-        settled = taken?.verdicts.map { $0.isSettled ? $0 : nil }
-      }
-    }
-  }
-
-  /// Evaluates the trial as if the answer were `value`.
-  private mutating func add(
-    _ trial: Trial, _ value: Value, _ stage: QuestionStage, _ effect: inout Effect
-  ) {
-    let item = trial.item
-    let answer = Supposition(item.fact, is: value)
-    switch item.dependent {
-    case .finding(let index):
-      let rule = stage.knowledge.findings[index]
-      guard rule.severity > .low else { return }
-      switch rule.when.evaluate(trial.bindings, supposing: answer) {
-      case .bool(true):
-        effect.reveals.insert(index)
-        reveals.insert(index)
-      case .unknown:
-        effect.leavesOpen.insert(index)
-        reveals.insert(index)
-      default: break
-      }
-    case .decision(let index):
-      var decider = DecisionStage(
-        facts: stage.facts, topics: stage.knowledge.decisions, supposition: answer)
-      guard
-        let decision = decider.run(
-          index, on: item.subject, trial.bindings, settled: trial.settled),
-        decision.choice != trial.taken?.choice
-      else { return }
-      changes.insert(index)
-      effect.changes[index] = decision.choice
+        leavesOpen: rules(effect.leavesOpen.subtracting(effect.reveals)))
     }
   }
 }

@@ -136,7 +136,7 @@ struct AdviceStage {
     guard var choice else { return finding }
     let (options, subject) = (choice.options, finding.subject)
     let topic = knowledge.topic(deciding: .partition)?.id
-    let stance = stances[subject.path] ?? topic.flatMap { decidedStance(of: subject, topic: $0) }
+    let stance = stances[subject.path] ?? facts.stance(of: subject, knowledge)
     let safe = options.indices.filter { !endangersData(options[$0], in: subject) }
     let fitting = safe.filter { stance == nil || [nil, stance].contains(options[$0].stance) }
     let open = [fitting, safe].first { !$0.isEmpty } ?? [0]
@@ -167,13 +167,6 @@ struct AdviceStage {
     }
     if let stance = choice.recommendedOption.stance { stances[subject.path] = stance }
     return finding.with([choice.recommendedOption.advice], choice: choice)
-  }
-
-  private func decidedStance(of subject: Subject, topic: String) -> CAPChoice? {
-    guard case .map(let decided)? = subject.record["decided"],
-      case .string(let option)? = decided[.string(topic)]
-    else { return nil }
-    return CAPChoice(rawValue: option)
   }
 
   /// Whether an option could duplicate a payment, lose an acknowledged write of money, or honor a revoked

@@ -18,7 +18,12 @@ extension Analysis {
     let key = EvaluationCache.Key(
       text: file.bytes, depth: options.depth, checks: findings?.violatedChecks)
     return storage.evaluations.analysis(for: key) {
-      Analyzer(following: self, fixing: findings).analyze(spec, in: file, options: options)
+      let edited = Analyzer(following: self, fixing: findings).analyze(
+        spec, in: file, options: options)
+      guard let selection = storage.results.selection else { return edited }
+      var results = edited.storage.results
+      results.selection = selection
+      return Analysis(results.selected)
     }
   }
 

@@ -66,11 +66,11 @@ extension Analyzer {
   }
 
   /// Finds the requirements that no design can meet together, and adds them to the facts.
-  func findConflicts(_ facts: FactBase, _ operations: [OperationAnalysis], _ decisions: [Decision])
+  func findConflicts(_ facts: FactBase, _ operations: [OperationAnalysis])
     -> [FeasibilityConflict]
   {
     let conflicts = FeasibilityStage(graph: facts.graph, assumed: AssumedValues(knowledge))
-      .feasibilityConflicts(operations, decisions)
+      .feasibilityConflicts(operations) { facts.stance(of: $0, knowledge) }
     for conflict in conflicts { conflict.fill(operations[conflict.operation].subject.record) }
     return conflicts
   }

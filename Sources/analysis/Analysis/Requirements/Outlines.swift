@@ -6,31 +6,32 @@ import TextFormatting
 
 /// A protocol that a spec names under `outline`, instead of giving its steps.
 package struct DeclaredOutline: Sendable {
-  package let topic: DecisionTopic
-  package let option: DecisionOption
+  package let topic: ApproachTopic
+  package let option: ApproachOption
   package let subject: Subject
 
-  package init(topic: DecisionTopic, option: DecisionOption, subject: Subject) {
+  package init(topic: ApproachTopic, option: ApproachOption, subject: Subject) {
     (self.topic, self.option, self.subject) = (topic, option, subject)
   }
 
   /// Whether it describes all steps of its operation, rather than only their recovery.
-  package var isWhole: Bool { option.recipe.covers.contains("dual-write") }
+  package var isWhole: Bool { option.texts.covers.contains("dual-write") }
 
   /// Whether it decides how the operation's effects commit and recover.
-  var decidesEffects: Bool { isWhole || option.recipe.table != nil }
+  var decidesEffects: Bool { isWhole || option.texts.hasTable }
 
   fileprivate func provides(_ kind: RequirementKind) -> Bool {
-    option.recipe.provides.contains(kind.rawValue)
+    option.texts.provides.contains(kind.rawValue)
   }
 }
 
 extension KnowledgeBase {
   /// Whether any of the named outlines provides a requirement.
   func isProvided(_ kind: RequirementKind, byOutlines names: [String]) -> Bool {
-    topics.lazy.filter { $0.use?.stage == .outlines }.flatMap(\.options).contains {
-      names.contains($0.id) && $0.recipe.provides.contains(kind.rawValue)
-    }
+    !names.isEmpty
+      && outlines.lazy.flatMap(\.options).contains {
+        names.contains($0.id) && $0.texts.provides.contains(kind.rawValue)
+      }
   }
 }
 
@@ -48,17 +49,18 @@ package struct Outlines: Sendable {
 
   package init(_ facts: FactBase, _ knowledge: KnowledgeBase) {
     self.facts = facts
-    let topics = knowledge.topics.filter { $0.use?.stage == .outlines }
     for kind in [SubjectKind.operation, .data, .service] {
-      let own = topics.filter { $0.subject == kind }
+
       for (subject, names) in zip(facts.all(kind), facts.graph.outlineKeys(of: kind)) {
-        for name in names.items { add(name, of: subject, among: own) }
+        for name in names.items {
+          add(name, of: subject, among: knowledge.outlines.filter { $0.subject == kind })
+        }
       }
     }
   }
 
   private mutating func add(
-    _ name: Stated<String>, of subject: Subject, among topics: [DecisionTopic]
+    _ name: Stated<String>, of subject: Subject, among topics: [ApproachTopic]
   ) {
     func warn(_ message: String, help: String?) {
       let location = SourceLocation(file: facts.file, span: name.span)
@@ -76,7 +78,7 @@ package struct Outlines: Sendable {
     }
     let spec = facts.graph.description
     guard spec.isNew else {
-      // The designer sets the stage of a spec that has neither a stage nor stores.
+      // A spec with neither a stage nor stores gets advice, which has its own protocols.
       if spec.system.value.stage == nil, spec.stores.isEmpty { return }
       return warn(
         "an outline has no effect on an existing system",
@@ -85,9 +87,7 @@ package struct Outlines: Sendable {
     let hasSteps =
       outline.isWhole && facts.graph.operation(subject.name)?.value.steps.isEmpty == false
     guard !hasSteps, !self[subject.path].contains(where: { $0.topic === outline.topic }),
-      facts.options(of: outline.topic, for: subject).contains(where: {
-        $0.option === outline.option
-      })
+      ApproachChoice(outline.topic, for: subject, in: facts)?.allows(outline.option) == true
     else {
       return warn(
         "the outline '\(name.value)' does not apply to '\(subject.name)'",
@@ -136,7 +136,7 @@ package struct Outlines: Sendable {
     guard result.subject.kind == .operation, let node = graph.operation(result.subject.name)
     else { return nil }
     if !checked.holds, let outline = providing(kind, for: node) {
-      let summary = BoundText(outline.option.summary, about: outline.subject, in: facts).text
+      let summary = BoundText(outline.option.texts.summary, about: outline.subject, in: facts).text
       let clause = English.lowercasingFirst(String(summary.trimmingSuffix(".")))
       return .toImplement("\(outline.conclusion.reason), in which \(clause)")
     }
@@ -165,11 +165,11 @@ extension DeclaredOutline {
   /// The result of a requirement that depends on this outline.
   var conclusion: Conclusion { .toImplement("it depends on the outline for \(code(subject.name))") }
 
-  var decidesConflicts: Bool { option.recipe.covers.contains("conflict-unresolved") }
+  var decidesConflicts: Bool { option.texts.covers.contains("conflict-unresolved") }
 
   /// Whether a finding describes a hazard that this outline addresses.
   package func covers(_ finding: Finding, in graph: Graph) -> Bool {
-    let covered = option.recipe.covers
+    let covered = option.texts.covers
     guard covered.contains(finding.rule.category) || covered.contains(finding.rule.id) else {
       return false
     }

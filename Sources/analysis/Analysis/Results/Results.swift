@@ -15,85 +15,6 @@ package struct Requirement: Sendable {
   package let derivation: Derivation
 }
 
-/// The option chosen for one decision topic and subject.
-package final class Decision: Sendable {
-  package let topic: DecisionTopic
-  package let subject: Subject
-  /// An index into `topic.options`.
-  package let choice: Int
-  /// The index of the option that the spec currently uses, or `nil` if it is not specified.
-  package let current: Int?
-  package let confidence: Confidence
-  /// The evaluation of each option, in the order of `topic.options`.
-  package let verdicts: [OptionVerdict]
-
-  init(
-    topic: DecisionTopic, subject: Subject, choice: Int, current: Int?, confidence: Confidence,
-    verdicts: [OptionVerdict]
-  ) {
-    self.topic = topic
-    self.subject = subject
-    self.choice = choice
-    self.current = current
-    self.confidence = confidence
-    self.verdicts = verdicts
-  }
-
-  /// The chosen option.
-  package var option: DecisionOption { topic.options[choice] }
-  /// The chosen behavior during a network partition, or `nil` for other topics.
-  package var stance: CAPChoice? {
-    topic.decides == .partition ? CAPChoice(rawValue: option.id) : nil
-  }
-  /// Whether the spec already uses the recommended option.
-  package var isKept: Bool { current == choice }
-
-  /// Why the option is chosen if no argument supports it.
-  package var defaultReason: String {
-    if DecisionStage.best(verdicts, topic) == choice {
-      return "This is the simplest viable option, and no requirement calls for more."
-    }
-    return isKept
-      ? "The spec already uses this option, and no alternative justifies a migration."
-      : "This option follows from the fixes in the target design."
-  }
-
-  /// How strongly the facts support the choice.
-  package enum Confidence: String, Sendable {
-    /// No unknown fact could change the choice, and the second-best option has a clearly lower
-    /// score.
-    case high
-    /// No unknown fact could change the choice.
-    case medium
-    /// An unanswered question could change the choice.
-    case low
-  }
-}
-
-/// The evaluation of one option: the arguments that apply and the resulting score.
-package struct OptionVerdict: Sendable {
-  /// The index of the option in its topic.
-  package let option: Int
-  /// The arguments that rule out the option.
-  package internal(set) var excluded = MatchedArguments()
-  /// The arguments in favor of the option.
-  package internal(set) var supported = MatchedArguments()
-  /// The arguments against the option.
-  package internal(set) var opposed = MatchedArguments()
-  /// The total strength of the arguments in favor minus that of the arguments against.
-  package var score: Int = 0
-  /// The lowest score that answers to open questions could give the option, or `nil` if the option
-  /// could be excluded.
-  package var worst: Int? = 0
-  /// The highest score that answers to open questions could give the option, or `nil` if the option
-  /// is excluded.
-  package var best: Int? = 0
-  /// Whether the verdict is independent of all open questions.
-  var isSettled: Bool { best == nil || best == score && worst == score }
-
-  init(option: Int) { self.option = option }
-}
-
 /// A problem in the specified design.
 public final class Finding: Sendable {
   public let rule: FindingRule
@@ -225,8 +146,6 @@ package struct Question: Sendable {
   package let facts: [String]
   /// The finding rules that an answer could trigger, most severe first.
   package let couldReveal: [FindingRule]
-  /// The decision topics whose choice an answer could change.
-  package let couldChange: [DecisionTopic]
   /// The effect of each answer, if the answers can be enumerated. Answers with no effect come last.
   package let answers: [Answer]
   /// Whether the question asks for a value, such as a number or a name. If so, "yes" and "no" in
@@ -241,8 +160,6 @@ package struct Question: Sendable {
     package let reveals: [FindingRule]
     /// The finding rules that stay undecided because another fact is also unknown.
     package let leavesOpen: [FindingRule]
-    /// The decision topics whose chosen option these answers change, each with the new option.
-    package let changes: [(topic: DecisionTopic, option: DecisionOption)]
   }
 
   /// The number of subjects that the question covers in addition to the subject named in its text.

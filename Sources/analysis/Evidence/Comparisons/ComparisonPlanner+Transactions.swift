@@ -181,13 +181,13 @@ extension ComparisonPlanner {
     guard result?.conclusion.status != .notMet, keeps(.transaction, of: name),
       let today = steps(builder, name, isSpecified: true), today.built.run.kind != .stepAfterStep
     else { return nil }
-    let decision = analysis.decisions.first {
+    let decision = analysis.approachChoices.first {
       $0.topic.id == ComparisonTopic.transaction.rawValue && $0.subject.name == name
     }
     let canPrepare =
       operation.participants.allSatisfy { inputs.store($0.name)?.cannotPrepare == false }
-      && decision?.verdicts.contains {
-        decision?.topic.options[$0.option].id == "two-phase-commit" && $0.excluded.isEmpty
+      && decision?.topic.options.contains {
+        $0.id == "two-phase-commit" && decision?.allows($0) == true
       } == true
 
     return today.kind == .twoPhaseCommit

@@ -26,19 +26,14 @@ package struct Recommendations: Sendable {
 
     /// What the simpler option would break; `nil` if nothing rules one out.
     let harm: AvoidedHarm?
-    let split: Split?
 
     package init(
-      topic: String, option: String, subjects: [String], harm: AvoidedHarm? = nil,
-      split: Split? = nil
+      topic: String, option: String, subjects: [String], harm: AvoidedHarm? = nil
     ) {
       (self.topic, self.option, self.subjects) = (topic, option, subjects)
-      (self.harm, self.split) = (harm, split)
+      self.harm = harm
     }
   }
-
-  /// The updates of a busy key, the seconds for which each holds its row, and the rows that share them.
-  package typealias Split = (perSecond: Double, hold: Double, rows: Int)
 
   /// The analysis of the existing system, or of the proposed one.
   package let analysis: Analysis
@@ -46,6 +41,8 @@ package struct Recommendations: Sendable {
   let steps: [Step]
   /// The decisions of the approach, with the most important first.
   let decisions: [Decision]
+  /// Whether the adviser made the decisions, and wrote the spec.
+  package var isAdvised = false
   package init(_ analysis: Analysis, steps: [Step] = [], decisions: [Decision] = []) {
     (self.analysis, self.steps, self.decisions) = (analysis, steps, decisions)
   }
@@ -57,9 +54,9 @@ package struct Recommendations: Sendable {
   /// replaces it.
   var marksCurrent: Bool { !analysis.description.isNew || !steps.isEmpty }
 
-  /// Whether an operation's protocol is only outlined, so that its steps do not show it.
+  /// Whether an operation's protocol is advised or outlined, and so does not follow from its steps.
   func isOutlined(_ operation: String) -> Bool {
-    !analysis.outlines["operations.\(operation)"].isEmpty
+    isAdvised || !analysis.outlines["operations.\(operation)"].isEmpty
   }
 }
 
@@ -223,7 +220,6 @@ package struct ComparisonPlanner: Sendable {
       case .replication: schemes(of: name, against: decision.harm)
       case .conflicts where decision.harm != nil && decision.option == "last-writer-wins-hlc":
         [(.conflicts, { removal(of: name) })]
-      case .hotKey: [(.hotKey, { decision.split.map { hotKey(name, $0) } })]
       case .transaction:
         [(.transaction, { inputs.operation(name).flatMap { pattern(decision.option, of: $0) } })]
       case .publication: [(.publication, { publication(of: name) })]
@@ -301,7 +297,7 @@ package struct ComparisonPlanner: Sendable {
         false, true,
       ] ? publication(of: path[1], isFix: true) : nil
     case .fencing: fencing(of: path[1], isFix: true)
-    case .consensus, .hotKey: nil
+    case .consensus: nil
     }
   }
 

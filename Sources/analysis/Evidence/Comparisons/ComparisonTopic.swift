@@ -8,8 +8,6 @@ package enum ComparisonTopic: String, Sendable, CaseIterable {
   case conflicts = "conflict-handling"
   case clock = "clocks-and-ordering"
   case detection = "failure-detection"
-  /// Only a proposal, which knows how many rows it splits a key into, has this comparison.
-  case hotKey = "hot-rows"
 
   var decision: String {
     switch self {
@@ -20,7 +18,6 @@ package enum ComparisonTopic: String, Sendable, CaseIterable {
     case .transaction, .publication: "transactions"
     case .conflicts: "conflicts"
     case .clock: "clocks"
-    case .hotKey: "load"
     }
   }
 
@@ -41,7 +38,6 @@ package enum ComparisonTopic: String, Sendable, CaseIterable {
     case .publication: ["dual-write"]
     case .fencing: ["lock-without-fencing", "lease-timing"]
     case .detection: ["failover-too-aggressive"]
-    case .hotKey: []
     }
   }
 

@@ -38,7 +38,6 @@ package enum DecisionSummary {
     case .publication: (["Events", " lost events; delay"], "lost_per_fault", "publication_delay")
     case .fencing: (["Lease", " unsafe pause; msgs"], "harmful_pause", "messages")
     case .conflicts: (["Conflicts", " lost updates; size"], "lost_share", "metadata")
-    case .hotKey: (["Hot key", " timeouts; reads"], "timed_out", "rows_read")
     case .clock: (["Clocks", " misordered; size"], "harm:reversed", "metadata")
     case .detection:
       (["Failure detection", " mistakes/h; delay"], "false_suspicions", "reaction")
@@ -69,8 +68,6 @@ package enum DecisionSummary {
     case (.clock, _) where algorithm == ClockKind.wall.rawValue:
       ("wall", "writes \(figure("commit_wait")) apart")
     case (.clock, _): ("hybrid", "writes come closer")
-    case (.hotKey, _):
-      algorithm == "row-lock" ? ("one row", "it keeps up") : ("split", "updates queue")
     case (.detection, .phiAccrual): ("φ accrual", "links differ")
     case (.detection, _): ("heartbeat", "links are alike")
     }

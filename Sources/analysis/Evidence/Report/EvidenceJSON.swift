@@ -17,7 +17,7 @@ package struct EvidenceJSON {
     -> JSONValue
   {
     let runs = comparison.topic.decisions.flatMap(knowledge.scenarioRuns)
-    let topic = knowledge.topics.first { $0.id == comparison.topic.rawValue }
+    let topic = knowledge.approaches.first { $0.id == comparison.topic.rawValue }
     let options = runs.isEmpty ? topic?.options.map(\.id) ?? [] : []
     let rows = comparison.rows.map { row -> JSONValue in
       let option =

@@ -2,13 +2,8 @@ import Expressions
 import Knowledge
 import SystemModel
 
-/// One of the eight questions, in the order of the report.
-package enum Question: String, CaseIterable, Sendable {
-  case consistency, partition, replication, transactions, election, clocks, conflicts, detection
-}
-
 /// One of the eight failures of the checklist.
-package enum Failure: String, CaseIterable, Sendable {
+package enum ChecklistFailure: String, CaseIterable, Sendable {
   case partition, leader
   case lostMessage = "lost-message"
   case duplicate
@@ -16,10 +11,24 @@ package enum Failure: String, CaseIterable, Sendable {
   case clockDrift = "clock-drift"
   case newNode = "new-node"
   case restart
+
+  /// The ID of its item in the checklist.
+  package var item: String {
+    switch self {
+    case .partition: "network-splits"
+    case .leader: "leader-fails"
+    case .lostMessage: "message-lost"
+    case .duplicate: "message-duplicated"
+    case .slowNode: "node-slow"
+    case .clockDrift: "clocks-drift"
+    case .newNode: "node-joins"
+    case .restart: "all-restart"
+    }
+  }
 }
 
 /// The kinds of text that an option can have.
-enum Paragraph: String, CaseIterable, Sendable {
+package enum Paragraph: String, CaseIterable, Sendable {
   /// The option's name, in the table of decisions and as the mechanism of a requirement.
   case answer
   /// The deciding fact, in place of the one that ruled out the previous option.
@@ -38,33 +47,54 @@ enum Paragraph: String, CaseIterable, Sendable {
 /// The options for one type of subject, the simplest first.
 ///
 /// A note is a table with one option. It is no choice, and applies wherever its condition holds.
-struct Table: Sendable {
-  let id: String
+package struct Table: Sendable {
+  package let id: String
+  /// What the report calls a table that answers none of the eight questions.
+  package let title: String
+  /// Whether it comes from the user's own files.
+  package let isCustom: Bool
   let subject: SubjectType
-  let question: Question?
-  let isNote: Bool
+  package let question: DesignTopic?
+  package let isNote: Bool
   /// Which subjects get a decision; `nil` for all.
   let condition: Program?
   /// The traits that a decision carries as its figures and timers.
   let figures: [String]
-  let options: [Option]
+  package let options: [Option]
+
+  /// Its ID in `explain` and in decision records. The prefix sets a built-in table apart from the topic
+  /// of that name, which describes a built system.
+  package var publicID: String { isCustom ? id : "advice-\(id)" }
+
+  /// What a text calls the subject if there is no spec.
+  package var subjectPhrase: String {
+    switch subject {
+    case .item, .group: "the data"
+    case .write, .call: "the operation"
+    default: "the \(subject.rawValue)"
+    }
+  }
 }
 
-struct Option: Sendable {
+package struct Option: Sendable {
   /// A fact that rules the option out.
-  struct Objection: Sendable {
-    let condition: Program
-    let fact: TextTemplate
+  package struct Objection: Sendable {
+    package let condition: Program
+    package let fact: TextTemplate
   }
 
   /// An unknown fact that could change the decision.
-  struct Fork: Sendable {
+  package struct Fork: Sendable {
     let condition: Program
     /// The spec key that settles it.
-    let key: String
-    let text: TextTemplate
+    package let key: String
+    package let text: TextTemplate
     /// What the report says if it does not print the fork.
-    let assumption: TextTemplate
+    package let assumption: TextTemplate
+    /// The checklist's question, to which "yes" keeps the option, and the edits that record each answer.
+    package let question: TextTemplate
+    let yes: [Edit]
+    let no: [Edit]
   }
 
   /// A requirement or a rule that the option affects, if the condition holds.
@@ -73,10 +103,12 @@ struct Option: Sendable {
     let condition: Program?
   }
 
-  let id: String
+  package let id: String
   /// Which subjects the option is meant for; `nil` for all.
-  let condition: Program?
-  let objections: [Objection]
+  package let condition: Program?
+  /// What a record calls the option if it is rejected.
+  package let title: String
+  package let objections: [Objection]
   /// What the option needs from the store of the subject's items, and what it provides to an item.
   let needs: [String]
   let provides: [String]
@@ -85,14 +117,16 @@ struct Option: Sendable {
   /// The operations that give up those requirements, in place of all the subject's.
   let affected: Program?
   /// How much the decision matters to a reader, from 0 to 100.
-  let rank: Int
-  let paragraphs: [Paragraph: TextTemplate]
-  let failures: [Failure: TextTemplate]
+  package let rank: Int
+  package let paragraphs: [Paragraph: TextTemplate]
+  package let failures: [ChecklistFailure: TextTemplate]
   let fork: Fork?
+  /// The comparison that measures it, with the option's name there and what its rival would break.
+  package let benchmark: (topic: String, option: String, harm: AvoidedHarm)?
   let edits: [Edit]
   /// The rules that report what the option's text says that it gives up or does not cover.
   let admitted: [Effect<String>]
-  let sources: [Source]
+  package let sources: [Source]
 }
 
 /// One step of the adviser. Each can read what the earlier ones have computed.

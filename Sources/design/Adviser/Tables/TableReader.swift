@@ -56,10 +56,10 @@ struct TableReader {
     }
   }
 
-  private static let tableKeys = ["subject", "question", "for", "figures"]
+  private static let tableKeys = ["subject", "title", "question", "for", "figures"]
   private static let optionKeys =
     ["needs", "provides", "implements", "gives_up", "affected", "rank", "failures", "fork"]
-    + ["edits", "admits", "sources"] + Paragraph.allCases.map(\.rawValue)
+    + ["benchmark", "edits", "admits", "sources"] + Paragraph.allCases.map(\.rawValue)
 
   private func table(_ entry: YAMLNode, isNote: Bool) -> Table? {
     let own = isNote ? ["note"] : ["table", "options"]
@@ -78,7 +78,7 @@ struct TableReader {
       ? [option(id, fields, in: scope)]
       : reader.list(fields["options"], "'options'").compactMap { node in
         let fields = reader.fields(
-          node, of: "an option", known: ["id", "only_if", "unless"] + Self.optionKeys,
+          node, of: "an option", known: ["id", "title", "only_if", "unless"] + Self.optionKeys,
           required: ["id"])
         return reader.identifier(fields["id"]).map { option($0, fields, in: scope) }
       }
@@ -89,8 +89,9 @@ struct TableReader {
       reader.fail("the last option of a table must have no condition", at: fields["table"]!)
     }
     return Table(
-      id: id, subject: subject,
-      question: reader.word(fields["question"], "question", as: Question.self), isNote: isNote,
+      id: id, title: reader.text(fields["title"], "a title") ?? id, isCustom: !reader.isTrusted,
+      subject: subject,
+      question: reader.word(fields["question"], "question", as: DesignTopic.self), isNote: isNote,
       condition: reader.condition(fields["for"], in: scope),
       figures: figures(fields["figures"], of: scope.record(subject.rawValue)!), options: options)
   }
@@ -106,13 +107,14 @@ struct TableReader {
 
   private func option(_ id: String, _ fields: EntryFields, in scope: Environment) -> Option {
     let failures = fields["failures"].map {
-      reader.fields($0, of: "'failures'", known: Failure.allCases.map(\.rawValue))
+      reader.fields($0, of: "'failures'", known: ChecklistFailure.allCases.map(\.rawValue))
     }
     let rank = reader.text(fields["rank"], "'rank'").map { Int($0) ?? -1 } ?? 0
     if !(0...100).contains(rank) { reader.fail("'rank' must be 0 to 100", at: fields["rank"]!) }
     let operations = ValueType.list(SubjectType.operation.valueType)
     return Option(
       id: id, condition: reader.condition(fields["only_if"], in: scope),
+      title: reader.text(fields["title"], "a title") ?? id,
       objections: reader.list(fields["unless"], "'unless'").compactMap { objection($0, in: scope) },
       needs: words(fields["needs"]), provides: words(fields["provides"]),
       implements: effects(fields["implements"], in: scope, on: requirement),
@@ -121,7 +123,7 @@ struct TableReader {
       paragraphs: templates(fields, in: scope),
       failures: failures.map { templates($0, in: scope) } ?? [:],
       fork: fields["fork"].flatMap { fork($0, in: scope) },
-      edits: reader.list(fields["edits"], "'edits'").compactMap { edit($0, in: scope) },
+      benchmark: fields["benchmark"].flatMap(benchmark), edits: edits(fields["edits"], in: scope),
       admitted: effects(fields["admits"], in: scope) { reader.text($0, "a rule") },
       sources: reader.sources(fields["sources"]))
   }
@@ -136,14 +138,30 @@ struct TableReader {
   }
 
   private func fork(_ node: YAMLNode, in scope: Environment) -> Option.Fork? {
-    let keys = ["if", "key", "text", "assumption"]
+    let keys = ["if", "key", "text", "assumption", "ask", "if_yes", "if_no"]
     let fields = reader.fields(node, of: "a fork", known: keys, required: keys)
     guard let condition = reader.condition(fields["if"], in: scope),
       let key = reader.text(fields["key"], "'key'"),
       let text = reader.template(fields["text"], in: scope),
-      let assumption = reader.template(fields["assumption"], in: scope)
+      let assumption = reader.template(fields["assumption"], in: scope),
+      let question = reader.template(fields["ask"], in: scope)
     else { return nil }
-    return Option.Fork(condition: condition, key: key, text: text, assumption: assumption)
+    return Option.Fork(
+      condition: condition, key: key, text: text, assumption: assumption, question: question,
+      yes: edits(fields["if_yes"], in: scope), no: edits(fields["if_no"], in: scope))
+  }
+
+  private func edits(_ node: YAMLNode?, in scope: Environment) -> [Edit] {
+    reader.list(node, "a list of edits").compactMap { edit($0, in: scope) }
+  }
+
+  private func benchmark(_ node: YAMLNode) -> (String, String, AvoidedHarm)? {
+    let fields = reader.fields(
+      node, of: "'benchmark'", known: ["topic", "option", "harm"], required: ["topic", "harm"])
+    guard let topic = reader.identifier(fields["topic"]),
+      let harm = reader.word(fields["harm"], "harm", as: AvoidedHarm.self)
+    else { return nil }
+    return (topic, reader.identifier(fields["option"]) ?? "", harm)
   }
 
   private func requirement(_ node: YAMLNode) -> RequirementKind? {

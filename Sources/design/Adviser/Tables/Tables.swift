@@ -8,15 +8,10 @@ package struct Tables: Sendable {
   let types: [SubjectType: RecordType]
   let stages: [Stage]
 
-  /// Reads the files of the `adviser` folders among `sources`, in their order.
-  package init(_ sources: [KnowledgeSource]) throws(DiagnosticError) {
-    var problems: [Diagnostic] = []
-    let files = sources.filter { $0.path.split(separator: "/").dropLast().last == "adviser" }.map {
-      source in
-      let checked = source.compact.flatMap(YAMLNode.init(compact:))
-      let (root, found) = checked.map { ($0, []) } ?? YAMLComposer.compose(source.file)
-      problems += found
-      let reader = EntryReader(file: source.file, schema: .empty, isTrusted: checked != nil)
+  /// Reads the built-in tables, and then the user's.
+  package init(_ knowledge: KnowledgeBase) throws(DiagnosticError) {
+    let files = knowledge.adviserFiles.map { file, root, isTrusted in
+      let reader = EntryReader(file: file, schema: .empty, isTrusted: isTrusted)
       return (reader: reader, entries: reader.list(root, "a file of tables"))
     }
     var schema = TraitSchema()
@@ -35,11 +30,11 @@ package struct Tables: Sendable {
     stages = files.flatMap {
       $0.entries.flatMap(TableReader(reader: $0.reader, scopes: scopes).stages)
     }
-    problems += files.flatMap(\.reader.diagnostics)
+    let problems = files.flatMap(\.reader.diagnostics)
     if problems.contains(where: { $0.severity == .error }) { throw DiagnosticError(problems) }
   }
 
-  var tables: [Table] {
+  package var tables: [Table] {
     stages.compactMap { if case .table(let table) = $0 { table } else { nil } }
   }
 }

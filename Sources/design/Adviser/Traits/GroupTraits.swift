@@ -10,33 +10,44 @@ struct Group {
 
   /// Forms the groups from each item's scheme and tier, which the tables compute.
   ///
-  /// Items of one scheme and owner commit together if an operation writes both. Each such set takes
-  /// its highest tier, and sets that agree in scheme, owner, tier and write regions share a group.
+  /// Items of one scheme and owner commit together if an operation writes both, or if they are the
+  /// tables of one blueprint, unless the spec puts them in different stores. Each such set takes its
+  /// highest tier, and sets that agree in scheme, owner, store, tier and write regions share a group.
   static func all(in subjects: Subjects, schemes: [String], tiers: [Double]) -> [Group] {
     struct Key: Hashable {
       let scheme: String
       let owner: String?
+      var store: String?
       var tier = 0.0
       var regions: [String] = []
     }
     let items = subjects.graph.data
     let positions = Dictionary(uniqueKeysWithValues: zip(items.map(\.name), items.indices))
     let keys = items.indices.map {
-      Key(scheme: schemes[$0], owner: subjects.ownership.owner(of: items[$0])?.name)
+      Key(
+        scheme: schemes[$0], owner: subjects.ownership.owner(of: items[$0])?.name,
+        store: items[$0].declaredDatabase?.name)
     }
+    let tables = Dictionary(grouping: items) { $0.tableOwner(in: subjects.graph.description) }
     var (isPlaced, isVisited) = (items.map { _ in false }, Set<[String?]>())
     var (order, members): ([Key], [Key: [Int]]) = ([], [:])
-    for first in items.indices where !isPlaced[first] {
+    // Items with a store come first, so that the others join them.
+    let starts = items.indices.sorted { keys[$0].store != nil && keys[$1].store == nil }
+    for first in starts where !isPlaced[first] {
       var (set, next, key) = ([first], 0, keys[first])
       isPlaced[first] = true
       while next < set.count {
-        for writer in items[set[next]].writers
-        where isVisited.insert([writer.name, key.scheme, key.owner]).inserted {
-          for other in writer.writes.map({ positions[$0.name]! })
-          where !isPlaced[other] && keys[other] == key {
-            isPlaced[other] = true
-            set.append(other)
-          }
+        let item = items[set[next]]
+        let written = item.writers.filter {
+          isVisited.insert([$0.name, key.scheme, key.owner, key.store]).inserted
+        }.flatMap(\.writes)
+        let siblings = item.tableOwner(in: subjects.graph.description).flatMap { tables[$0] } ?? []
+        for other in (written + siblings).map({ positions[$0.name]! }) where !isPlaced[other] {
+          guard keys[other].scheme == key.scheme, keys[other].owner == key.owner,
+            [nil, key.store].contains(keys[other].store)
+          else { continue }
+          isPlaced[other] = true
+          set.append(other)
         }
         next += 1
       }

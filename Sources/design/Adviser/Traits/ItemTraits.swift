@@ -17,6 +17,14 @@ extension Lowering {
     .list(.service, "owners", "The service that owns it, if any.", from: "data.*.owner") {
       $1.named(.service, [$1.ownership.owner(of: $0)?.name].compactMap(\.self))
     },
+    .names("stores", "Its declared stores.", from: "data.*.store", "data.*.stores") {
+      $0.stores.map(\.name)
+    },
+    .flag("has_database", "One of those is its source of truth.") { $0.declaredDatabase != nil },
+    .list(.name, "blueprints", "The use of a blueprint whose table it is, if any.") {
+      item, subjects in
+      item.tableOwner(in: subjects.graph.description).map { [subjects.name($0)] } ?? []
+    },
     .word("class", "Its business meaning.", from: "data.*.class") { $0.value.dataClass?.value },
     .word("type", "Its data type.", from: "data.*.type") { $0.value.type?.value },
     .words("invariants", "What must always hold.", from: "data.*.invariants") {
@@ -86,6 +94,11 @@ extension Lowering {
       return Array(reads.compactMap(\.queryFields.first).prefix(1))
     },
   ]
+}
+
+extension DataNode {
+  /// The declared store that holds it, unless that is only a cache.
+  var declaredDatabase: StoreNode? { home.flatMap { $0.isCache && stores.count > 1 ? nil : $0 } }
 }
 
 /// An operation's write to one item.

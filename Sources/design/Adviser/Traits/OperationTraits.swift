@@ -198,6 +198,9 @@ extension Lowering {
       $0.plan.requirements.tolerateFaults?.value
     },
     .flag("byzantine", "Those nodes may lie.") { $0.plan.requirements.byzantine?.value == true },
+    .flag("states_exactly_once", "It says whether it must take effect once.") {
+      $0.plan.requirements.exactlyOnce != nil
+    },
     .flag("exactly_once", "It must take effect once.") {
       $0.plan.requirements.exactlyOnce?.value == true
     },

@@ -27,6 +27,12 @@ struct Edit: Sendable {
   let range: Program?
   let condition: Program?
   let fragment: Fragment
+
+  /// The bindings with which the edit is made: one for each subject in its range that meets its condition.
+  func instances(_ bindings: [Value]) -> [[Value]] {
+    let all = range?.evaluate(bindings).subjects.map { bindings + [.record($0)] } ?? [bindings]
+    return all.filter { condition?.evaluate($0).isTrue ?? true }
+  }
 }
 
 extension TableReader {

@@ -7,14 +7,16 @@ package struct SpecWriter {
   /// The sections in which `SpecTree` keeps named entries.
   private static let sections = ["services", "stores", "data", "operations"]
 
-  private let advice: Advice
+  private let advice: SystemAdvice
   private var tree: SpecTree
   /// The names in use, and the name that each new one got.
   private var taken: Set<String>
   private var newNames: [String: String] = [:]
 
-  /// Returns the complete spec, or `nil` if the user's file cannot be parsed.
-  package static func spec(from advice: Advice) -> SpecTree? {
+  /// The declared stores that have their own replicas or settings, and so get no edit.
+  private var kept: Set<String> = []
+
+  private init?(_ advice: SystemAdvice) {
     guard let tree = SpecTree(advice.subjects.facts.file) else { return nil }
     let spec = advice.subjects.graph.description
     let names = [
@@ -22,16 +24,61 @@ package struct SpecWriter {
       spec.coordination.names, spec.failureDetection.names,
       advice.subjects.geography.regions.map(\.name),
     ]
-    var writer = SpecWriter(advice: advice, tree: tree, taken: Set(names.joined()))
+    (self.advice, self.tree, taken) = (advice, tree, Set(names.joined()))
+  }
+
+  /// Returns the complete spec, or `nil` if the user's file cannot be parsed. A store that the spec
+  /// declares with only its product gets no product here, because the edits describe an algorithm.
+  package static func spec(from advice: SystemAdvice) -> SpecTree? {
+    guard var writer = SpecWriter(advice) else { return nil }
+    let blueprints = advice.subjects.graph.description.blueprints
+    writer.tree.listEntries(of: blueprints)
+    writer.adoptStores()
     for decision in advice.decisions {
       for edit in decision.choice.edits { writer.apply(edit, advice.bindings(of: decision)) }
     }
+    writer.tree.removeEntries(of: blueprints)
     return writer.tree
   }
 
+  /// The keys that record an answer to a decision's fork.
+  package static func edits(answering isYes: Bool, to decision: Decision, of advice: SystemAdvice)
+    -> [SpecEdit]
+  {
+    guard let fork = decision.fork, var writer = SpecWriter(advice) else { return [] }
+    func leaves(_ value: YAMLValue, at path: [String]) -> [SpecEdit] {
+      guard case .map(let entries) = value else { return [SpecEdit(path, to: value)] }
+      return entries.flatMap { leaves($0.value, at: path + [$0.key]) }
+    }
+    return (isYes ? fork.yes : fork.no).flatMap { edit in
+      edit.instances(advice.bindings(of: decision)).flatMap {
+        leaves(writer.value(of: edit.fragment, $0), at: [])
+      }
+    }
+  }
+
+  /// Makes the edits use the declared stores, in place of the ones that they would add.
+  private mutating func adoptStores() {
+    let graph = advice.subjects.graph
+    var stores = [("events", StoreRole.broker), ("locks", .coordination)].map { name, role in
+      (name: name, store: graph.stores.first { $0.role == role && $0.value.legacy?.value != true })
+    }
+    stores += advice.subjects.all(.group).map { group in
+      let items = group.subjects("items").lazy.compactMap { graph.item($0.path) }
+      return ("\(group.path)-db", items.compactMap(\.declaredDatabase).first)
+    }
+    for case (let name, let store?) in stores {
+      newNames[name] = store.name
+      if !store.isBare || store.value.legacy?.value == true {
+        kept.insert(store.name)
+      } else if store.value.vendorProduct != nil {
+        for key in ["product", "version", "settings"] { tree["stores"][store.name][key] = nil }
+      }
+    }
+  }
+
   private mutating func apply(_ edit: Edit, _ bindings: [Value]) {
-    let all = edit.range?.evaluate(bindings).subjects.map { bindings + [.record($0)] }
-    for bindings in all ?? [bindings] where edit.condition?.evaluate(bindings).isTrue ?? true {
+    for bindings in edit.instances(bindings) {
       let fragment = value(of: edit.fragment, bindings)
       guard edit.kind != .move else {
         let (from, to) = (fragment["from"]?.items ?? [], fragment["to"]?.items ?? [])
@@ -49,7 +96,7 @@ package struct SpecWriter {
     }
   }
 
-  /// The value at a path. A blueprint's entries are not in the user's spec, and cannot be set.
+  /// The value at a path. Of a blueprint's entries, only the store of an item can be set.
   private subscript(path: [String]) -> YAMLValue? {
     get {
       guard path.count > 1, Self.sections.contains(path[0]) else { return tree.rest[at: path] }
@@ -60,7 +107,11 @@ package struct SpecWriter {
         return tree.rest[at: path] = newValue
       }
       let blueprints = advice.subjects.graph.description.blueprints
-      guard blueprints.owner(of: path[1], in: path[0]) == nil else { return }
+      if path[0] == "stores", kept.contains(path[1]) { return }
+      if blueprints.owner(of: path[1], in: path[0]) != nil {
+        guard path[0] == "data", let store = newValue?["store"] else { return }
+        return tree[path[0]][path[1]]["store"] = store
+      }
       if path.count > 2 { return tree[path[0]][path[1]][at: Array(path[2...])] = newValue }
       tree[path[0]][path[1]] = newValue ?? [:]
     }

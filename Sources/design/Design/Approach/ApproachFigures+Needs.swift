@@ -17,7 +17,7 @@ extension ApproachFigures {
     }
   }
 
-  func needs(of store: StoreNode) -> Figures {
+  func requirements(of store: StoreNode) -> Figures {
     let (writers, users) = (unique(store.writers), unique(store.writers + store.readers))
     let required = users.map(\.plan.requirements)
     let lossless = writers.filter { needs(of: $0)?.durability == true }
@@ -47,7 +47,8 @@ extension ApproachFigures {
         } == true
     }
     return [
-      "regions": codes(store.allRegions), "home": home.map(code),
+      "farthest": farthest(in: store.nodes.regions).map { latencyText($0 / 1000) },
+      "home": home.map(code),
       "trip": crosses
         ? LatencyFloor(graph: graph).commit(store).map { latencyText($0.inSeconds) } : nil,
       "remote": isRegional && !crosses ? codes(store.nodes.regions.filter { $0 != home }) : nil,
@@ -74,18 +75,4 @@ extension ApproachFigures {
     return regions.count > 1 ? trips.max() : nil
   }
 
-  /// The operations that revoke a session or an identity, and those whose writes could restore it.
-  func revocation(of item: DataNode) -> Figures {
-    let writers = unique(item.writers)
-    let removers = writers.filter {
-      $0.plan.writes.contains { $0.item === item && $0.update.value == .delete }
-    }
-    // A scheduled job only expires rows, which a later write must be able to restore.
-    let deleters = removers.filter { $0.value.every == nil }
-    let others = writers.filter { !removers.contains(identical: $0) && !$0.appends(to: item) }
-    guard proposal != nil, item.isOf(.session, .identity), !deleters.isEmpty, !others.isEmpty else {
-      return [:]
-    }
-    return ["deleters": codes(deleters.map(\.name)), "updaters": codes(others.map(\.name))]
-  }
 }

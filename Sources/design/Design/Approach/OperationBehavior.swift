@@ -137,7 +137,7 @@ extension OperationNode {
     writes.isEmpty
       && plan.reads.contains { read in
         read.query.value == .list && read.primary?.product?.family == .keyValue
-          && !TableLayout(read.item, choices: []).indexes.isEmpty && !read.queryFields.isEmpty
+          && !TableLayout(read.item).indexes.isEmpty && !read.queryFields.isEmpty
       }
   }
 }

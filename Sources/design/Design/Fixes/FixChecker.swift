@@ -18,13 +18,13 @@ package struct FixChecker: Sendable {
   package let analysis: Analysis
 
   private let editor: Once<SpecEditor>
-  private let score: Once<Score>
+  private let shortfalls: Once<[Shortfall]>
   package let scopes: Once<FixScopes>
 
   package init(_ analysis: Analysis) {
     self.analysis = analysis
     editor = Once { SpecEditor(analysis.facts.file) }
-    score = Once { Score(analysis) }
+    shortfalls = Once { Shortfall.all(in: analysis) }
     scopes = Once { FixScopes(analysis) }
   }
 
@@ -196,7 +196,7 @@ package struct FixChecker: Sendable {
   /// Returns whether edits that belong to no finding can be applied without a `FixSideEffect`.
   package func isHarmless(_ edits: [SpecEdit]) -> Bool {
     analyze(editor.value.applying(edits), fixing: []).map {
-      FixSideEffect.all(from: (analysis, score.value), to: ($0, Score($0))).isEmpty
+      FixSideEffect.all(from: (analysis, shortfalls.value), to: ($0, Shortfall.all(in: $0))).isEmpty
     } ?? false
   }
 
@@ -210,7 +210,7 @@ package struct FixChecker: Sendable {
   }
 
   func effect(in edited: Analysis) -> FixEffect {
-    FixEffect(from: analysis, score.value, to: edited)
+    FixEffect(from: analysis, shortfalls.value, to: edited)
   }
 }
 

@@ -14,7 +14,7 @@ struct FixEffect {
   /// The stated requirements whose results got worse, each with the path of its subject.
   let worsened: [(path: String, name: String, conclusion: Conclusion)]
 
-  init(from analysis: Analysis, _ score: Score, to edited: Analysis) {
+  init(from analysis: Analysis, _ shortfalls: [Shortfall], to edited: Analysis) {
     // Suppressed findings count, so that a fix cannot introduce one unnoticed.
     let after = edited.findings + edited.suppressed
     let before = Dictionary(grouping: analysis.findings + analysis.suppressed, by: \.fingerprint)
@@ -56,7 +56,8 @@ struct FixEffect {
         && unfinished.isDisjoint(with: old.violation?.checks ?? [])
         && old.violation.map { violations.contains($0.key) } != true
     }
-    losses = FixSideEffect.all(from: (analysis, score), to: (edited, Score(edited)))
+    losses = FixSideEffect.all(
+      from: (analysis, shortfalls), to: (edited, Shortfall.all(in: edited)))
     let statuses = Dictionary(
       analysis.requirements.stated.map { ($0.path, $0.status) }, uniquingKeysWith: max)
     worsened = edited.requirements.stated.filter { $0.status > statuses[$0.path] ?? .notMet }

@@ -12,9 +12,9 @@ struct FixSideEffect {
   let path: String
   let failure: CheckedFix.Failure
 
-  typealias Scored = (analysis: Analysis, score: Score)
+  typealias Judged = (analysis: Analysis, shortfalls: [Shortfall])
 
-  static func all(from before: Scored, to after: Scored) -> [FixSideEffect] {
+  static func all(from before: Judged, to after: Judged) -> [FixSideEffect] {
     let regressions = after.analysis.verification.regressions(since: before.analysis.verification)
     return brokenConstraints(from: before, to: after) + missedRequirements(from: before, to: after)
       + threatenedRequirements(from: before.analysis, to: after.analysis)
@@ -30,7 +30,7 @@ struct FixSideEffect {
 
   /// The constraints and invariants that the edit breaks, including new uses of features that a
   /// product lacks.
-  private static func brokenConstraints(from before: Scored, to after: Scored) -> [FixSideEffect] {
+  private static func brokenConstraints(from before: Judged, to after: Judged) -> [FixSideEffect] {
     let old = before.analysis
     let new = after.analysis
     let known = Set((old.findings + old.suppressed).map(\.fingerprint))
@@ -118,12 +118,12 @@ struct FixSideEffect {
   }
 
   /// The stated requirements that are newly missed, or missed by more.
-  private static func missedRequirements(from before: Scored, to after: Scored) -> [FixSideEffect] {
+  private static func missedRequirements(from before: Judged, to after: Judged) -> [FixSideEffect] {
     let sizes = Dictionary(
-      before.score.shortfalls.map { ([$0.subject, $0.requirement], $0.size) }, uniquingKeysWith: max
+      before.shortfalls.map { ([$0.subject, $0.requirement], $0.size) }, uniquingKeysWith: max
     )
-    return after.score.shortfalls.filter {
-      !$0.stated.isEmpty && $0.size > sizes[[$0.subject, $0.requirement]] ?? 0
+    return after.shortfalls.filter {
+      $0.isStated && $0.size > sizes[[$0.subject, $0.requirement]] ?? 0
         && !before.analysis.givesUp($0.requirement, of: $0.subject)
     }.map { shortfall in
       let isOperation = after.analysis.description.operations[shortfall.subject] != nil

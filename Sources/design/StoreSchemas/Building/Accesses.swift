@@ -105,12 +105,6 @@ struct Accesses {
       return .missing("The query on \(rows.name). The spec does not say what it aggregates.")
     case .key, nil:
       query.key = fields.isEmpty ? rows.key : equal
-      if rows.layout.hasSlots {
-        query.key.removeAll { $0.name == Column.slot.name }
-        query.selectsAll = false
-        query.outputs = [Binding("total", .total(Column.amount.name))]
-        return .run(query)
-      }
       prepareWrites(&query)
     }
     if read.states.contains(Lifecycle.absent) {

@@ -14,14 +14,14 @@ struct ItemTable {
 
   var name: String { table.name }
 
-  init(_ item: DataNode, choices: [TargetDesign.Choice], names: inout Names) {
+  init(_ item: DataNode, names: inout Names) {
     self.item = item
-    layout = TableLayout(item, choices: choices)
+    layout = TableLayout(item)
     pollers = unique(item.readers + item.writers).filter { $0.polledItem === item }
     table = Table(
       name: Names.identifier(item.name), key: unique(layout.key.map { Names.identifier($0) }))
     table.isForItem = true
-    table.isPartitioned = layout.isPartitioned
+
     names.register(item.name, as: table.name, among: "data items")
     addConstrainedColumns(&names)
   }
@@ -189,17 +189,6 @@ struct ItemTable {
         || change == .increment && table.bounds.isEmpty
     }
     if !creates { table.notes.append("No operation of the spec inserts these rows.") }
-    if let obstacle = layout.partitionObstacle {
-      table.notes.append("The table has no time partitions, because \(obstacle).")
-    }
-    if layout.isPartitioned {
-      let lifetime = retention.map {
-        " Drop each one after \(timeText($0)), once no work needs its rows."
-      }
-      table.notes.append(
-        "Create the time partitions before their rows arrive.\(lifetime ?? "") A row's key includes its creation time, so pass that time along with its ID."
-      )
-    }
   }
 }
 

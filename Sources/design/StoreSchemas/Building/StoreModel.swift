@@ -21,7 +21,7 @@ struct StoreModel {
   var outbox: Outbox { Outbox(name: unusedTableName("outbox")) }
   var keys: IdempotencyKeys { IdempotencyKeys(name: unusedTableName("idempotency_keys")) }
 
-  init(_ store: StoreNode, in graph: Graph, choices: [TargetDesign.Choice]) {
+  init(_ store: StoreNode, in graph: Graph) {
     self.store = store
     repaired = Set(graph.operations.flatMap(\.value.repairs.values))
     uses = graph.description.instances
@@ -29,7 +29,7 @@ struct StoreModel {
     // Skip the spec entries that blueprints generate, because blueprints have their own SQL.
     let blueprints = graph.description.blueprints
     let data = unique(store.data).filter { blueprints.owner(of: $0.name, in: "data") == nil }
-    for item in data { items[item.name] = ItemTable(item, choices: choices, names: &names) }
+    for item in data { items[item.name] = ItemTable(item, names: &names) }
     for item in data { items[item.name]?.complete(names: &names) }
     itemTables = Set(items.values.map(\.name))
     let users = Set(
@@ -51,11 +51,6 @@ struct StoreModel {
     let built = operations.map { ProcedureBuilder(operation: $0, model: self).build() }
     procedures = built.flatMap(\.procedures).filter(\.isRelevant)
     tables = data.compactMap { items[$0.name]?.table } + built.compactMap(\.progress)
-    for choice in choices where choice.outline?.table?.store == store.name {
-      guard let attempts = Attempts(choice, name: unusedTableName) else { continue }
-      tables.append(attempts.table)
-      procedures += attempts.procedures
-    }
     addHousekeeping(for: data, operations)
   }
 
@@ -69,10 +64,7 @@ struct StoreModel {
     var columns: [Column] = []
     for action in steps.flatMap(\.actions) {
       for name in action.call?.subject ?? [] where known.insert(name).inserted {
-        let owner = items.values.filter {
-          $0.table.isPartitioned && $0.parameter(for: Column.createdAt.name) == name
-        }
-        columns.append(Column(name, owner.isEmpty ? .key : .time))
+        columns.append(Column(name, .key))
       }
       guard let statement = action.statement else { continue }
       let table = items.values.first { $0.name == statement.table }?.table
@@ -120,7 +112,7 @@ struct StoreModel {
       jobs.append(.pruning(keys.name, where: [Condition(.expiresAt, .atMost, .now)]))
     }
     for (index, item) in data.enumerated() {
-      guard let rows = items[item.name], let retention = rows.retention, !rows.table.isPartitioned
+      guard let rows = items[item.name], let retention = rows.retention
       else { continue }
       // Add no pruning job for archived rows, because the export job must delete them after
       // copying.

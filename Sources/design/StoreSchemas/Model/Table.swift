@@ -18,7 +18,6 @@ struct Table {
   var states: [String] = []
   var bounds: [Condition] = []
   var indexes: [Index] = []
-  var isPartitioned = false
   var isSearchedByLocation = false
   /// Whether it holds a data item of the spec, as opposed to the bookkeeping of a protocol.
   var isForItem = false
@@ -55,7 +54,6 @@ struct Column: Hashable {
 /// The columns that the protocols use.
 extension Column {
   static let id = Column("id", .key)
-  static let slot = Column("slot", .integer, note: "Pick one at random for each increment.")
   static let status = Column("status", .key)
   static let statusAt = Column("status_at", .time, initial: .now)
   static let amount = Column("amount", .integer, initial: .number(0))
@@ -80,7 +78,7 @@ extension Column {
   /// No dialect reserves these names, so they need no quotes.
   static let standard = Dictionary(
     uniqueKeysWithValues: [
-      id, slot, status, statusAt, amount, capacity, uniqueKey, version, dueAt, attempts,
+      id, status, statusAt, amount, capacity, uniqueKey, version, dueAt, attempts,
       firstAttemptAt, createdAt, updatedAt, expiresAt, consumer, event, eventKey, payload,
       operation, idempotencyKey, response, nextStep,
     ].map { ($0.name, $0) })

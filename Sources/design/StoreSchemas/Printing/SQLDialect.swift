@@ -263,13 +263,7 @@ enum SQLDialect: String {
       + (table.unique.isEmpty ? [] : ["UNIQUE (\(columns(table.unique)))"])
       + (Condition.status(table.states) + table.bounds).map { "CHECK (\(text($0)))" }
     let name = quoted(table.name)
-    var ending = self == .mySQL ? " ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_bin" : ""
-    if table.isPartitioned {
-      ending +=
-        self == .postgreSQL
-        ? " PARTITION BY RANGE (created_at);\nCREATE TABLE \(newName("default")) PARTITION OF \(name) DEFAULT"
-        : "\nPARTITION BY RANGE COLUMNS (created_at) (PARTITION future VALUES LESS THAN (MAXVALUE))"
-    }
+    let ending = self == .mySQL ? " ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_bin" : ""
     let body = (lines + list("", constraints)).map { "  \($0)\n" }.joined()
     // MySQL has no partial indexes, so the status leads the index instead.
     var seen: Set<Table.Index> = []

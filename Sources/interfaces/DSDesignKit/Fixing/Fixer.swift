@@ -94,7 +94,7 @@ private struct Fixer {
 
   /// Checks and applies one round of fixes. Returns whether anything was left to try.
   private mutating func applyRound() throws(DiagnosticError) -> Bool {
-    let report = current.stated
+    let report = current.presented
     let (checker, presenter) = (report.fixChecker, FindingPresenter(report))
     let open = requested.filter { failure(of: $0.finding) == nil }
     func independent(_ fixes: [SpecFix]) -> [Finding] {

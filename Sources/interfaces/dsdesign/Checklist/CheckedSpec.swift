@@ -49,9 +49,8 @@ struct CheckedSpec {
   /// A spec without an architecture has no failure modes to ask about, so its checklist is about the
   /// design proposed for it.
   private static func checklist(of result: AnalysisResult) -> SystemChecklist {
-    let proposal = Designer.needsProposal(result.analysis) ? result.presented : nil
-    return SystemChecklist(
-      proposal?.target?.analysis ?? result.analysis, plan: proposal.flatMap(ChecklistPlan.init),
+    SystemChecklist(
+      result.analysis, plan: ChecklistPlan(result.presented),
       today: result.analysis.options.today.flatMap { CalendarDate($0) })
   }
 

@@ -44,6 +44,9 @@ extension TerminalWalk {
           components: $0.components, change: .set(parsed.map(YAMLValue.init) ?? .text(value)))
       }
     }
+    if answer == .no, !declaration.alternative.isEmpty {
+      return try? session.spec.revision(with: declaration.alternative)
+    }
     if answer == .no, let denial = declaration.denial {
       return (try? session.spec.revision(with: edits(denial))).flatMap {
         $0.confirmed.isEmpty ? nil : $0

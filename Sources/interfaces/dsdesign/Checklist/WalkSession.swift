@@ -23,7 +23,7 @@ struct WalkSession {
   {
     guard !edits.isEmpty else { return }
     let changes = edits.flatMap { $0.entry.fileChanges(for: $0.edit, on: walk.state.today) }
-    walk.update(spec.checklist.state(with: try store.save(walk.state.moves + changes)))
+    walk.update(spec.checklist.state(with: try store.save(changes)))
   }
 
   /// Writes a revision of the spec, and links a "no" to the findings that the revision confirms.

@@ -33,7 +33,7 @@ struct Analyze: ParsableCommand {
     Terminal.report(result.warnings)
     let (value, diagnostics) = JSONReader.read(try Files.read(verify))
     guard let value else { throw DiagnosticError(diagnostics) }
-    let recheck = EvidenceSource(result.stated).recheck(value)
+    let recheck = EvidenceSource(result.presented).recheck(value)
     Terminal.printText(Terminal.sanitized(recheck.text))
     Terminal.exit(recheck.holds ? 0 : 1)
   }

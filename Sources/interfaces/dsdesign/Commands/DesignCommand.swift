@@ -5,15 +5,14 @@ import SystemIO
 struct DesignCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "design",
-    abstract: "Completes a spec with an architecture that meets its requirements.",
+    abstract: "Writes the advice or the plan into a spec.",
     discussion: """
-      Chooses the stores, replicas and mechanisms that the spec leaves open, applies the fixes of its \
-      findings, and prints the resulting spec. Your choices and comments are kept, and new comments \
-      give the reasons. Start with 'dsdesign init requirements'. With --with or --without, the \
-      summary also compares the result with the unconstrained design. With --format sql, prints \
-      the schema and the statements of each store instead of the spec. Exit codes: 0 done · 1 no \
-      design is possible, --with or --without cannot be met, or a high finding stays open · 2 could \
-      not run.
+      For a spec without stores, adds the stores, steps and safeguards that 'analyze' advises, with a \
+      product for each store. For an existing system, applies the patches of its plan. Your choices \
+      and comments are kept. With --with or --without, the summary also compares the result with \
+      the unconstrained design. With --format sql, prints the schema and the statements of each \
+      store instead of the spec. Exit codes: 0 done · 1 requirements conflict, a product that you \
+      named cannot be used, or a high finding stays open · 2 could not run.
       """)
 
   enum Format: String, CaseIterable, ExpressibleByArgument { case yaml, sql }
@@ -88,10 +87,8 @@ struct DesignCommand: ParsableCommand {
     }
     Terminal.printError(Terminal.formattedForTerminal(design.notes.markdown))
     let isSerious =
-      design.target.noProductReason != nil || design.target.hasOwnDefect
-      || design.target.openFindings.contains {
-        $0.rule.severity >= .high && !$0.isPresumed
-      }
+      !design.relaxed.isEmpty || design.target.products.contains { $0.isRequested && !$0.works }
+      || design.sections.unexpectedFindings.contains { $0.rule.severity >= .high && !$0.isPresumed }
     if isSerious || !design.obstacles.isEmpty || !design.unmetRequests.isEmpty { throw ExitCode(1) }
   }
 

@@ -116,8 +116,8 @@ struct Gate: ParsableArguments {
     Terminal.report(diagnostics)
   }
 
-  /// Lists on standard error the findings that fail the run, because a report that describes a
-  /// proposed design does not list them.
+  /// Lists on standard error the findings that fail the run, because the advice for a new system does
+  /// not name their rules.
   func reportFailure(_ analysis: Analysis, _ triage: Triage) {
     guard !exitZero, !triage.isCompared, let threshold,
       case let failing = failing(analysis, triage),
@@ -130,7 +130,7 @@ struct Gate: ParsableArguments {
     }
     let more = failing.count > Self.shown ? ["  and \(failing.count - Self.shown) more"] : []
     let head =
-      "--fail-on \(threshold.rawValue): the spec as written has \(Phrasing.count(failing.count, "such finding"))."
+      "--fail-on \(threshold.rawValue): the spec has \(Phrasing.count(failing.count, "such finding"))."
     Terminal.printError(([head] + lines + more).map { Terminal.sanitized($0) + "\n" }.joined())
   }
 

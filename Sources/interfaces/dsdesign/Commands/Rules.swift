@@ -90,7 +90,7 @@ struct Rules: ParsableCommand {
           title: titleFromID($0.id),
           sources: $0.sources)
       }
-        + knowledge.decisions.flatMap { topic in
+        + knowledge.approaches.flatMap { topic in
           [
             Row(
               id: topic.id, kind: "decision", topic: topic.id, severity: "", title: topic.title,

@@ -3,13 +3,12 @@ import YAMLDocument
 
 extension EntryReader {
   func archetypeCatalog(_ node: YAMLNode) -> ArchetypeCatalog {
-    let keys = ["replace_for", "layouts", "archetypes", "migration", "techniques"]
+    let keys = ["products_for", "layouts", "archetypes", "migration"]
     let fields = fields(
       node, of: "the archetypes file", known: keys + ["layout_for"], required: keys)
     var catalog = ArchetypeCatalog()
-    catalog.replacementRules = strings(fields["replace_for"])
-    rulesUsed += zip(catalog.replacementRules, texts(fields["replace_for"], "replace_for")).map {
-      (key: $0, node: $1)
+    for (kind, _, ids) in entries(fields["products_for"], "products_for") {
+      catalog.implementations[kind] = strings(ids)
     }
     catalog.layoutRules = strings(fields["layout_for"])
     rulesUsed += zip(catalog.layoutRules, texts(fields["layout_for"], "layout_for")).map {
@@ -18,15 +17,6 @@ extension EntryReader {
     catalog.layouts = entries(fields["layouts"], "layouts").map { layout($0.0, $0.2) }
     catalog.archetypes = entries(fields["archetypes"], "archetypes").map { archetype($0.0, $0.2) }
     catalog.migration = strings(fields["migration"])
-    catalog.techniques = entries(fields["techniques"], "techniques").map { _, _, node in
-      let keys = ["names", "learn", "simpler"]
-      let parts = self.fields(node, of: "a technique", known: keys + ["options"], required: keys)
-      let topic = text(parts["learn"], "learn") ?? ""
-      learnUsed.append((topic, parts["learn"] ?? node))
-      return .init(
-        options: strings(parts["options"]), names: strings(parts["names"]), learningTopic: topic,
-        simpler: text(parts["simpler"], "simpler") ?? "")
-    }
     return catalog
   }
 

@@ -19,7 +19,7 @@ package final class EntryReader {
   let schema: FactSchema
   /// Whether the file was validated earlier. If so, expressions are compiled lazily and keys are
   /// not checked again.
-  let isTrusted: Bool
+  package let isTrusted: Bool
   package var diagnostics: [Diagnostic] = []
 
   package init(file: SourceFile, schema: FactSchema, isTrusted: Bool) {

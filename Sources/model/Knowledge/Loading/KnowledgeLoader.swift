@@ -40,9 +40,9 @@ struct KnowledgeLoader {
     switch file.content {
     case .requirements(let rules): add(rules, to: \.requirements, path, reader)
     case .findings(let rules): add(rules, to: \.findings, path, reader)
-    case .decisions(let topics):
-      add(topics, to: \.topics, path, reader)
-      base.decisions += topics.filter { $0.use == nil || $0.current != nil }
+    case .approaches(let topics): base.lazyApproaches.append(topics)
+    case .adviser(let root): base.adviserFiles.append((reader.file, root, reader.isTrusted))
+    case .outlines(let topics): base.lazyOutlines.append(topics)
     case .products(let products):
       for (offset, product) in products.enumerated() {
         for key in product.keys where base.productIndex[key] == nil {
@@ -105,7 +105,7 @@ struct KnowledgeLoader {
     let citations = base.citations.keys.sorted()
     let rules = base.findings.map(\.id)
     let scenarios = base.scenarios.map(\.id)
-    let options = base.decisions.flatMap { topic in topic.options.map { "\(topic.id)/\($0.id)" } }
+    let options = base.approaches.flatMap { topic in topic.options.map { "\(topic.id)/\($0.id)" } }
     let pages = readers.contains { !$0.pagesUsed.isEmpty } ? base.pageIDs : []
     let costs = readers.contains { !$0.costsUsed.isEmpty } ? base.costs.map(\.id) : []
     var diagnostics: [Diagnostic] = []
@@ -139,7 +139,7 @@ private protocol LocatedEntry {
 
 extension RequirementRule: LocatedEntry {}
 extension FindingRule: LocatedEntry {}
-extension DecisionTopic: LocatedEntry {}
+
 extension Product: LocatedEntry {}
 extension ChecklistItem: LocatedEntry {}
 

@@ -9,7 +9,9 @@ struct ParsedKnowledgeFile: @unchecked Sendable {
   enum Content {
     case requirements([RequirementRule])
     case findings([FindingRule])
-    case decisions([DecisionTopic])
+    case approaches(Once<[ApproachTopic]>)
+    case outlines(Once<[ApproachTopic]>)
+    case adviser(YAMLNode)
     case products([Product])
     case citations([Citation])
     case categories([FindingCategory])
@@ -81,8 +83,16 @@ struct ParsedKnowledgeFile: @unchecked Sendable {
         reader.list(root, "a file of requirement rules").compactMap(reader.requirementRule))
     case ("findings", _):
       return .findings(reader.list(root, "a file of finding rules").compactMap(reader.findingRule))
+    case ("approaches", _):
+      return .approaches(reader.parseLazily { [$0.approachTopic(root)].compactMap(\.self) })
+    case (_, "outlines.yaml"):
+      return .outlines(
+        reader.parseLazily { $0.list(root, "outlines").compactMap($0.approachTopic) })
     case ("decisions", _):
-      return .decisions((root.items ?? [root]).compactMap(reader.decisionTopic))
+      reader.fail(
+        "'\(path)' has weighted decision topics, which are no longer supported", at: root,
+        help: "write each topic as a table in adviser/; see `man dsdesign-rules`")
+      return .nothing
     case ("products", _): return .products([reader.product(root)].compactMap(\.self))
     case ("handbook", "costs.yaml"): return .costs(reader.parseLazily { $0.costTables(root) })
     case ("handbook", "specs.yaml") where root.items != nil:  // A map is a chapter of that name.
@@ -109,11 +119,11 @@ struct ParsedKnowledgeFile: @unchecked Sendable {
     case (_, "regions.yaml"): return .regions(reader.regions(root))
     case (_, "facts.yaml"): return .definitions(reader.definitions(root, in: reader.scope(of:)))
     case ("deployments", _): return .nothing  // Only a scan reads these.
-    case ("adviser", _): return .nothing  // Only the adviser reads these.
+    case ("adviser", _): return .adviser(root)
     default:
       reader.fail(
         "'\(path)' is not a recognized knowledge file", at: root,
-        help: "put rules in requirements/, decisions/, findings/ or products/")
+        help: "put rules in requirements/, adviser/, findings/ or products/")
       return .nothing
     }
   }

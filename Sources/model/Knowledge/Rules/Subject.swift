@@ -6,9 +6,9 @@ public enum SubjectKind: String, Sendable, CaseIterable {
   case change, automation
 }
 
-/// The four stages of an analysis. A rule can read only the results of earlier stages.
+/// The stages of an analysis. A rule can read only the results of earlier stages.
 package enum AnalysisStage: Int, Sendable, CaseIterable, Comparable {
-  case products, requirements, decisions, findings
+  case products, requirements, findings
 
   /// Returns whether the first stage precedes the second.
   package static func < (left: Self, right: Self) -> Bool { left.rawValue < right.rawValue }

@@ -1,33 +1,54 @@
+import Adviser
 import Analysis
+import Checklist
 import Design
 import Markup
 import ReportBuilder
 import ReportModel
 
-/// The proposal that a checklist is about.
+/// The questions about the advice for a new system: its open choices, and then the eight failures.
 package struct ChecklistPlan {
   private let report: Report
-  /// The steps of the proposal, each with the pattern that it builds, if it builds one.
-  let steps: [(step: ReportedStep, choice: TargetDesign.Choice?)]
+  private let advice: SystemAdvice
 
-  /// Returns `nil` unless the report is a proposal.
+  /// Returns `nil` if the system has an architecture.
   package init?(_ report: Report) {
-    guard report.isProposal, let target = report.target, target.obstacles.isEmpty else {
-      return nil
-    }
-    self.report = report
-    steps = report.result(.short).plan.value.steps.map { step in
-      let alike = target.choices.filter { $0.test != nil && $0.test == step.test }
-      return (step, alike.first { step.title.contains(MarkdownText.code($0.subject)) })
+    guard let proposal = report.proposal else { return nil }
+    (self.report, advice) = (report, proposal.advice)
+  }
+
+  var preface: String {
+    "\(MarkdownText.code(report.sourceName)) has no architecture yet, so this checklist is about its advice. All safeguards are still to be built."
+  }
+
+  var questions: [ChecklistQuestion] { forks + failures }
+
+  private var forks: [ChecklistQuestion] {
+    AdviceReport(advice).ranked.compactMap { decision in
+      guard let fork = decision.fork,
+        let text = advice.passages(of: [decision], { _ in [fork.question] }).first?.text
+      else { return nil }
+      var question = ChecklistQuestion(
+        id: "choice:\(decision.id)", origin: .report, severity: .critical, title: "Open choice",
+        text: text,
+        otherwise: advice.passages(of: [decision]) { _ in [fork.text] }.map(\.text).joined())
+      question.declaration = .init(
+        keys: SpecWriter.edits(answering: true, to: decision, of: advice),
+        alternative: SpecWriter.edits(answering: false, to: decision, of: advice))
+      question.canBeGap = false
+      return question
     }
   }
 
-  /// A note that the checklist describes a proposal that has not been built yet.
-  var preface: String {
-    let open = report.target.map { ProposalSummary($0).sentences } ?? []
-    return
-      ([
-        "\(MarkdownText.code(report.sourceName)) has no architecture yet, so this checklist is about its proposal. All safeguards are still to be built."
-      ] + open).joined(separator: " ")
+  private var failures: [ChecklistQuestion] {
+    (report.result(.short).advice?.value.failures ?? []).map { failure in
+      var question = ChecklistQuestion(
+        id: "advice:\(failure.item)@system", origin: .report, severity: .high, title: failure.title,
+        text: "\(failure.title). \(failure.answer) Will a test show that before launch?",
+        otherwise: "A fault in the mechanism goes unnoticed until this failure happens.")
+      question.item = failure.item
+      question.dependencies = [FactValue(path: "answer", value: MarkdownText.plain(failure.answer))]
+      return question
+    }
   }
 }

@@ -24,7 +24,7 @@ package struct ChecklistSummary {
       line("Problems that the report already has", \.hasDefect),
       line("Not applicable") { !$0.applies },
     ].compactMap(\.self)
-    let source = checklist.plan == nil ? "spec" : "proposal"
+    let source = checklist.plan == nil ? "spec" : "advice"
     let left =
       "\(Phrasing.count(questionCount, "question")) \(questionCount > 1 ? "are" : "is") left"
     return ChecklistParagraph.list("What the \(source) already answers", lines) + [

@@ -7,15 +7,10 @@ import ReportBuilder
 import SystemGraph
 import TextFormatting
 
-/// Turns the claims of an analysis, the conditions of its results and the steps of a proposal into
-/// questions.
+/// Turns the claims of an analysis and the conditions of its results into questions.
 struct QuestionWriter {
   private let checklist: SystemChecklist
   private let prose: Prose
-
-  static let stepPrefix = "build@"
-  /// The words between the title and the test in the question about a step.
-  static let stepQuestion = ". Will a test show that "
 
   private var analysis: Analysis { checklist.analysis }
   private var isProposal: Bool { checklist.plan != nil }
@@ -28,10 +23,10 @@ struct QuestionWriter {
   ///
   /// - Parameter answered: The IDs of the questions that have a saved answer.
   func questions(keeping answered: Set<String>) -> [ChecklistQuestion] {
-    let claims = analysis.preparedClaims(keeping: answered)
-    // The steps of a proposal already include the safeguards that its findings presume to be missing.
-    let own = claims.filter { !isProposal || $0.findings.isEmpty }.map(question)
-    var all = own + conditions(keeping: answered) + (isProposal ? steps : outlines)
+    var all =
+      checklist.plan?.questions
+      ?? analysis.preparedClaims(keeping: answered).map(question) + conditions(keeping: answered)
+      + outlines
     let covered = Set(all.compactMap(\.item))
     all += checklist.items.map(fallback).filter {
       !covered.contains($0.item ?? "") || answered.contains($0.id)
@@ -52,20 +47,12 @@ struct QuestionWriter {
       ? "Before launch, will the team test \(failure)?" : "Has the team tested \(failure)?"
   }
 
-  /// Puts a question that starts with "Does" or "Do" into the future tense for a proposal.
-  private func inTense(_ question: String) -> String {
-    guard isProposal, let verb = ["Does ", "Do "].first(where: question.hasPrefix) else {
-      return question
-    }
-    return "Will " + question.dropFirst(verb.count)
-  }
-
   private func question(_ prepared: PreparedClaim) -> ChecklistQuestion {
     let (claim, finding) = (prepared.source?.claim, prepared.findings.first)
     let bindings = analysis.facts.bindings(prepared.subject)
     let text = claim.map {
       $0.isDrill
-        ? drill(of: prose.part($0.text, bindings)) : inTense(prose.full($0.text, bindings))
+        ? drill(of: prose.part($0.text, bindings)) : prose.full($0.text, bindings)
     }
     let title = finding?.label.problem ?? claim?.title ?? prepared.source?.item.title ?? ""
     var question = ChecklistQuestion(
@@ -86,14 +73,7 @@ struct QuestionWriter {
       prepared.findings.map(\.fingerprint), prepared.dependencies
     )
     question.exercises = prepared.exercises(in: analysis)
-    // A pattern of the proposal can already include the safeguard.
-    question.step =
-      checklist.plan?.steps.first { _, choice in
-        claim?.isDrill == false && choice?.subject == prepared.subject.name
-          && (choice?.outline != nil
-            || choice?.checklist.contains(question.item ?? "") == true)
-      }?.step.number
-    if !isProposal, !prepared.keys.isEmpty {
+    if !prepared.keys.isEmpty {
       question.declaration = .init(
         keys: prepared.keys, example: claim?.example, denial: claim?.ifNo)
     }
@@ -128,7 +108,7 @@ struct QuestionWriter {
       var question = ChecklistQuestion(
         id: "condition@\(path(requirement))", origin: .report, severity: .medium,
         title: "Condition of a requirement",
-        text: "\(isProposal ? "Can you ensure" : "Is it true") that \(requirement.reason)?",
+        text: "Is it true that \(requirement.reason)?",
         otherwise: "The requirement \(MarkdownText.code(requirement.text))\(owner) is not met.")
       question.dependencies = [FactValue(path: path(requirement), value: requirement.text)] + load
       return question
@@ -147,26 +127,6 @@ struct QuestionWriter {
     }
   }
 
-  /// One question for each step of a proposal, about the test that shows that it is done.
-  private var steps: [ChecklistQuestion] {
-    (checklist.plan?.steps ?? []).compactMap { step, choice in
-      guard let test = step.test, let part = step.part else { return nil }
-      var question = ChecklistQuestion(
-        id: Self.stepPrefix + part.id, origin: .report, severity: .high,
-        title: "Planned work",
-        text: "\(step.title)\(Self.stepQuestion)\(test)?",
-        otherwise: "A fault in this step goes unnoticed, and the proposal's results no longer hold."
-          + (choice?.problem.map { " \(Sentences.first($0))" } ?? ""))
-      (question.step, question.item) = (step.number, choice?.checklist.first)
-      if !part.subjects.isEmpty {
-        question.dependencies = [
-          FactValue(path: "subjects", value: Set(part.subjects).sorted().joined(separator: ", "))
-        ]
-      }
-      return question
-    }
-  }
-
   /// The question for an item that has no claim about this system.
   private func fallback(_ prepared: PreparedItem) -> ChecklistQuestion {
     let (item, exercise) = (prepared.item, prepared.exercises.first)
@@ -182,7 +142,7 @@ struct QuestionWriter {
       }
         ?? "The spec omits a part that this failure affects.")
     (question.item, question.dependencies) = (item.id, prepared.dependencies)
-    if !prepared.applies { question.shown = .notApplicable }
+    if !prepared.applies, !isProposal { question.shown = .notApplicable }
     return question
   }
 }

@@ -34,7 +34,7 @@ extension Review.Checklist {
       assignment:
         "\(note)Owner: \(given?.owner.map { MarkdownText.inline($0) } ?? "**none**"), due: \(given?.due.map { "\($0)" } ?? "**no date**")\(entry.isOverdue ? " (**overdue**)" : "").",
       isScheduled: given?.owner != nil && given?.due != nil && !entry.isOverdue)
-    if entry.isNegative { (gap.findings, gap.step) = (question.findings, question.step) }
+    if entry.isNegative { gap.findings = question.findings }
     // An answer to a whole item does not say which of its findings is real.
     gap.confirmsFindings = entry.answer == .no && ChecklistQuestion.isID(entry.id)
     return gap

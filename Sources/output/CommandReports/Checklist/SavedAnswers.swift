@@ -15,8 +15,8 @@ struct SavedAnswers {
   /// The fingerprints of the findings that are not accepted.
   private let open: Set<String>
 
-  /// Stored files have the answer to a proposal's step under this prefix and the words of the step's title.
-  private static let titleKeyPrefix = "step@"
+  /// Stored files have answers about the steps of earlier proposals under these prefixes.
+  private static let stepPrefixes = ["step@", "build@"]
 
   init(_ answers: [String: GivenAnswer], in checklist: SystemChecklist) {
     let analysis = checklist.analysis
@@ -28,14 +28,14 @@ struct SavedAnswers {
 
   /// The current questions, followed by a stand-in for each other question that the file answers.
   func matched(with current: [ChecklistQuestion]) -> [ChecklistQuestion] {
-    let keys = titleKeys(among: current)
+
     let questions = current.map { question in
       var question = question
-      question.storedKey = keys[question.id]
+
       if isDenied(question.id) { question.shown = .no }
       return question
     }
-    let matched = Set(questions.map { $0.storedKey ?? $0.id })
+    let matched = Set(questions.map(\.id))
     let others = answers.filter { key, given in
       !matched.contains(key)
         && (given.answer != nil || given.note != nil || given.owner != nil || given.due != nil)
@@ -73,9 +73,10 @@ struct SavedAnswers {
         ? MarkdownText.code(id) : MarkdownText.authored(VisibleText.line(asked.text)), otherwise: ""
     )
     (question.item, question.findings) = (asked.item, asked.findings)
-    // A key from a title cannot show whether its step is gone, or was only reworded.
+    // The work that such a step stood for remains as long as the system is not built.
     question.canBeGap =
-      hasOpenFinding || isDenied(id) || checklist.plan != nil && id.hasPrefix(Self.titleKeyPrefix)
+      hasOpenFinding || isDenied(id)
+      || checklist.plan != nil && Self.stepPrefixes.contains(where: id.hasPrefix)
     if isDenied(id) {
       question.shown = .no
     } else if isSettled, given.answer == .yes,
@@ -99,38 +100,4 @@ struct SavedAnswers {
     return question
   }
 
-  // MARK: Keys from titles
-
-  /// Maps the IDs of steps to the keys from titles that identify them for certain: by the same title, or
-  /// else by the same test for the same subjects.
-  private func titleKeys(among questions: [ChecklistQuestion]) -> [String: String] {
-    let steps = questions.filter { $0.id.hasPrefix(QuestionWriter.stepPrefix) }
-    let pairs = answers.keys.filter { $0.hasPrefix(Self.titleKeyPrefix) }.compactMap {
-      key -> (id: String, key: String)? in
-      let asked = (answers[key]?.asked?.text).flatMap(Self.subjectsAndTest)
-      let titled = steps.filter { Self.titleKey(of: $0.text) == key }
-      let tested = steps.filter { asked != nil && Self.subjectsAndTest(of: $0.text) == asked }
-      let found = titled.count == 1 ? titled : tested
-      return found.count == 1 && answers[found[0].id] == nil ? (found[0].id, key) : nil
-    }
-    return Dictionary(grouping: pairs, by: \.id).compactMapValues {
-      $0.count == 1 ? $0[0].key : nil
-    }
-  }
-
-  private static func titleKey(of question: String) -> String {
-    let title = question.split(separator: QuestionWriter.stepQuestion).first ?? ""
-    let words = MarkdownText.plain(String(title)).lowercased().split {
-      !$0.isLetter && !$0.isNumber
-    }
-    return titleKeyPrefix + words.joined(separator: "-")
-  }
-
-  /// The code spans of the title in a step's question, followed by the test.
-  private static func subjectsAndTest(of question: String) -> [Substring]? {
-    let parts = question.split(separator: QuestionWriter.stepQuestion)
-    guard parts.count == 2 else { return nil }
-    let pieces = parts[0].split(separator: "`", omittingEmptySubsequences: false)
-    return stride(from: 1, to: pieces.count, by: 2).map { pieces[$0] } + [parts[1]]
-  }
 }

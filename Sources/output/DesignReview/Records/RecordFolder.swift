@@ -125,7 +125,7 @@ package struct RecordFolder {
     let now = current
     let holders = self.holders
     for index in records.indices
-    where records[index].isActive && records[index].topic != Self.optionsTopic {
+    where records[index].isActive && decisions.topics.contains(records[index].topic) {
       let record = records[index]
       var moved: [(key: String, members: [String])] = []
       var left: [String] = []

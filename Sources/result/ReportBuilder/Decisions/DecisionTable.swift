@@ -1,3 +1,4 @@
+import Adviser
 import Analysis
 import Design
 import Knowledge
@@ -100,7 +101,7 @@ package struct DecisionTable {
       findings.flatMap { finding in
         ["stores", "writes", "writers"].flatMap(finding.subject.names(of:))
       })
-    let decisions = analysis.decisions.filter { Approach.aspect(of: $0.topic) == topic }
+    let decisions = analysis.approachChoices.filter { Approach.aspect(of: $0.topic) == topic }
     // For a finding about a component, ignore related subjects, because another store may be
     // replicated differently.
     let isAboutComponent =
@@ -117,14 +118,14 @@ package struct DecisionTable {
     return alike[0].text + (Set(users) == Set(named) ? "" : " (\(names(users)))")
   }
 
-  private func practice(_ decision: Decision) -> String? {
-    let (name, bindings) = (decision.subject.name, analysis.facts.bindings(decision.subject))
-    if decision.topic.decides == .partition {
-      return report.approach.approach.operations.first { $0.name == name }?.inPartition
+  private func practice(_ choice: ApproachChoice) -> String? {
+    if choice.topic.decides == .partition {
+      return report.approach.approach.operations.first { $0.name == choice.subject.name }?
+        .inPartition
     }
-    return decision.topic.today.first { $0.when.evaluate(bindings).isTrue }.map {
-      prose.part($0.text, bindings)
-    } ?? decision.current.map { MarkdownText.fragment(decision.topic.options[$0].title) }
+    return choice.practice(in: analysis).map {
+      prose.part($0.text, analysis.facts.bindings(choice.subject))
+    } ?? choice.current.map { MarkdownText.fragment($0.title) }
   }
 
   private func decision(_ change: Change) -> String {
@@ -135,18 +136,17 @@ package struct DecisionTable {
         String(Sentences.first(prose.full(option.summary)).trimmingSuffix(".")))
   }
 
-  /// The rows for the topics that the user's own decision files define.
+  /// The rows for the user's own tables.
   private var ownTopics: [ReportedRecommendation.Change] {
-    let sections = DecisionSections(report: report, prose: prose, notes: Footnotes([:]))
-    let groups = DecisionGroup.groups(analysis.decisions.filter(\.topic.isGuidance))
-    return groups.prefix(ReportResult.rowLimit).map { group in
-      let option = "\(group.subjectNames): \(MarkdownText.fragment(group.option.title))"
-      let note = "Your own guidance (`\(group.topic.id)`), which is not checked"
+    guard let advice = report.guidance else { return [] }
+    let answers = advice.passages(.answer, of: advice.decisions.filter(\.table.isCustom))
+    return answers.prefix(ReportResult.rowLimit).map { answer in
+      let note = "Your own guidance (`\(answer.first.topic)`), which is not checked"
       return .init(
-        topic: nil, title: MarkdownText.fragment(group.topic.title),
-        today: group.current.map { MarkdownText.fragment(group.topic.options[$0].title) } ?? "–",
-        recommended: option,
-        why: [sections.mainReason(group), note].compactMap(\.self).joined(separator: " "))
+        topic: nil, title: MarkdownText.fragment(answer.first.table.title), today: "–",
+        recommended: "\(advice.names(of: answer.decisions)): \(answer.text)",
+        why: [advice.fact(of: answer.first).map { "\(English.capitalized($0))." }, note]
+          .compactMap(\.self).joined(separator: " "))
     }
   }
 }

@@ -19,7 +19,7 @@ struct TopologyBuilder {
   init(_ report: Report, marking steps: [FindingSummary.Entry]) {
     today = report.analysis
     self.steps = steps
-    target = report.describesTarget ? report.target?.analysis ?? today : today
+    target = report.target?.analysis ?? today
   }
 
   var layout: TopologyLayout {

@@ -166,7 +166,7 @@ package final class FindingPresenter: Sendable {
     let folded = Set(consequences.map(ObjectIdentifier.init))
     let rootCauses = groups.flatMap(\.findings).filter { !folded.contains(ObjectIdentifier($0)) }
     let places = rootCauses.uniqued(on: \.subject.path).map {
-      ReportedStep.Place(subject: $0.subject.name, location: report.location(of: $0))
+      ReportedStep.Place(subject: $0.subject.name, location: $0.location)
     }
     let fixes = parts.flatMap(\.fixes)
     let writer = ChangeWriter(

@@ -19,10 +19,13 @@ final class AnalysisJSON: Sendable {
   private let verification: VerificationReport
   private let fixes: FixJSON?
   private let target: TargetSections?
+  /// The number of steps in the plan before those that fix findings.
+  private let earlierSteps: Int
 
-  init(_ report: Report, withFixes: Bool) {
+  init(_ report: Report, withFixes: Bool, earlierSteps: Int = 0) {
+    self.earlierSteps = earlierSteps
     fixes = withFixes ? FixJSON(report) : nil
-    target = report.describesTarget ? TargetSections(deploying: report) : nil
+    target = withFixes ? TargetSections(report) : nil
     (self.report, analysis) = (report, report.analysis)
     numbers = NumbersJSON(analysis: analysis)
     evidence = report.evidence
@@ -39,13 +42,28 @@ final class AnalysisJSON: Sendable {
     ) {
       sections[key] = JSONSection(items, convert)
     }
-    let estimates = Background { self.numbers.system }
-    let open = Background { _ = (self.analysis.assumptions, self.analysis.questions) }
     // Group the findings first, so that later sections can reuse the memory that grouping frees.
+    let isAdvised = report.proposal != nil
+    let estimates = Background { isAdvised ? nil : self.numbers.system }
+    let open = Background {
+      _ = isAdvised ? nil : (self.analysis.assumptions, self.analysis.questions)
+    }
     let summary = FindingSummary(report: report, prose: Prose(analysis))
     let (toldWith, stepNumbers) = (summary.groupedWith, summary.stepNumbers)
     add("system", system)
     open.take()
+    if let target { add("target", target.json) }
+    addAll("findings", analysis.findings) {
+      self.finding(
+        $0, toldWith: toldWith[$0.fingerprint],
+        step: stepNumbers[$0.fingerprint].map { $0 + self.earlierSteps })
+    }
+    addAll("evidence", evidence.comparisons) {
+      self.evidenceJSON.comparison($0, in: self.evidence, of: self.analysis.knowledge)
+    }
+    add("evidence_left_out", texts(evidence.leftOut))
+    // The other members describe a design, and a new system's spec has none.
+    guard !isAdvised else { return sections }
     addAll("assumptions", analysis.assumptions) { self.assumption($0) }
     addAll("operations", Array(analysis.operations.indices)) {
       self.operation($0, self.analysis.operations[$0])
@@ -53,10 +71,7 @@ final class AnalysisJSON: Sendable {
     addAll("stores", analysis.facts.all(.store)) { Self.store($0) }
     sections["labels"] = SpecLabels.json(analysis)
     addAll("products", analysis.productNotes()) { self.product($0) }
-    if let target { add("target", target.json) }
-    addAll("findings", analysis.findings) {
-      self.finding($0, toldWith: toldWith[$0.fingerprint], step: stepNumbers[$0.fingerprint])
-    }
+
     addAll("questions", analysis.questions) { self.question($0) }
     let clashes = analysis.clashes.map(numbers.clash)
     addAll("conflicts", clashes + analysis.ruleConflicts.map(conflict)) { $0 }
@@ -65,10 +80,6 @@ final class AnalysisJSON: Sendable {
     addAll("budgets", analysis.budgets.budgets) { budgets.budget($0) }
     addAll("budgets_not_checked", budgets.unchecked) { $0 }
     add("first_bottleneck", budgets.firstBottleneck)
-    addAll("evidence", evidence.comparisons) {
-      self.evidenceJSON.comparison($0, in: self.evidence, of: self.analysis.knowledge)
-    }
-    add("evidence_left_out", texts(evidence.leftOut))
     add("verification", VerificationJSON.totals(verification))
     return sections
   }
@@ -217,7 +228,7 @@ final class AnalysisJSON: Sendable {
   }
 
   private func location(_ analyzed: SourceLocation) -> JSONValue {
-    let location = report.sourceMap.map { $0[analyzed] ?? $0.start } ?? analyzed
+    let location = analyzed
     let start = location.start
     let end = location.end
     return [
@@ -231,10 +242,6 @@ final class AnalysisJSON: Sendable {
     [
       "values": texts(answer.values), "reveals": texts(answer.reveals.map(\.id)),
       "leaves_open": texts(answer.leavesOpen.map(\.id)),
-      "changes": .array(
-        answer.changes.map { topic, option in
-          ["topic": .string(topic.id), "option": .string(option.id)]
-        }),
     ]
   }
 
@@ -329,7 +336,7 @@ final class AnalysisJSON: Sendable {
         question.couldReveal.map {
           ["rule": .string($0.id), "severity": .string($0.severity.rawValue)]
         }),
-      "could_change": texts(question.couldChange.map(\.id)),
+
       "answers": .array(question.answers.map(answer)),
     ]
   }

@@ -33,7 +33,7 @@ extension NumbersSections {
   }
 
   /// The estimated latency of each protocol that a decision compares.
-  package func options(for subjects: [Subject], topic: DecisionTopic) -> String? {
+  package func options(for subjects: [Subject], topic: ApproachTopic) -> String? {
     guard let matter = topic.decides, matter != .partition else { return nil }
     let names: Set<String>
     if matter == .replication {

@@ -104,11 +104,11 @@ extension Criteria {
   var operatingWork: Criterion {
     let all = designs.map(parts)
     let shared = Set(Self.common(all))
-    let sharedReasons = Self.common(designs.map { $0.score.cost.lines.flatMap(\.burdens) })
+    let sharedReasons = Self.common(designs.map { $0.cost.lines.flatMap(\.burdens) })
     let (fewest, least) = (all.map(\.count).min(), designs.map(difficulties).min())
     let values = zip(designs, all).map { design, parts -> Criterion.Value in
       let own = parts.filter { !shared.contains($0) }
-      let reasons = unique(design.score.cost.lines.flatMap(\.burdens)).filter {
+      let reasons = unique(design.cost.lines.flatMap(\.burdens)).filter {
         !sharedReasons.contains($0)
       }
       let why = reasons.isEmpty ? "" : " This option \(Phrasing.joined(reasons))."
@@ -128,12 +128,12 @@ extension Criteria {
   }
 
   /// The number of stores that are harder to operate than a familiar managed product.
-  private func difficulties(of design: ScoredDesign) -> Int {
-    design.score.cost.lines.count { !$0.burdens.isEmpty }
+  private func difficulties(of design: ComparedDesign) -> Int {
+    design.cost.lines.count { !$0.burdens.isEmpty }
       + design.analysis.facts.graph.stores.count { $0.product == nil }
   }
 
-  private func parts(of design: ScoredDesign) -> [String] {
+  private func parts(of design: ComparedDesign) -> [String] {
     let graph = design.analysis.facts.graph
     let stores = design.stores.filter { graph.store($0.name)?.isInProcess == false }.map {
       "\(MarkdownText.code($0.name)) (\(MarkdownText.inline($0.product)))"
@@ -160,8 +160,10 @@ extension Criteria {
   /// Whether only some designs have a server cost. If so, the comparison omits server costs.
   var hasUnequalServers: Bool { Set(designs.map { $0.serverCost == nil }).count > 1 }
 
-  var price: Criterion {
-    let totals = designs.map { $0.score.cost.total - (hasUnequalServers ? $0.serverCost ?? 0 : 0) }
+  /// `nil` if a design has products that the user did not declare.
+  var price: Criterion? {
+    guard designs.allSatisfy(\.isPriced) else { return nil }
+    let totals = designs.map { $0.cost.total - (hasUnequalServers ? $0.serverCost ?? 0 : 0) }
     let lowest = totals.min() ?? 0
     let values = totals.map { total in
       let range = CostEstimate.rangeText(total)

@@ -6,7 +6,7 @@ import SystemGraph
 /// Extracts the comparison criteria from each design's analysis. `OptionComparison` picks the
 /// winner.
 struct Criteria {
-  let designs: [ScoredDesign]
+  let designs: [ComparedDesign]
   /// The names of the operations, and of the stores and services, that every design has.
   let operations: [String]
   let components: [String]
@@ -14,7 +14,7 @@ struct Criteria {
   var analyses: [Analysis] { designs.map(\.analysis) }
   var graphs: [Graph] { designs.map(\.analysis.facts.graph) }
 
-  init(_ designs: [ScoredDesign]) {
+  init(_ designs: [ComparedDesign]) {
     let graphs = designs.map(\.analysis.facts.graph)
     self.designs = designs
     operations = Self.common(graphs.map { $0.operations.map(\.name) })

@@ -29,7 +29,7 @@ package struct OptionComparison {
   let sharedProblems: [[Finding]]
   private let coverage: Criterion
 
-  package init(_ designs: [ScoredDesign], names: [String]) {
+  package init(_ designs: [ComparedDesign], names: [String]) {
     let source = Criteria(designs)
     requirements = source.requirements
     let problems = source.problems(besides: requirements.filter(\.separates).flatMap(\.findings))
@@ -48,7 +48,7 @@ package struct OptionComparison {
     }
     let differences =
       requirements.filter(\.differs) + all.joined().filter { $0.differs || $0.separates }
-    criteria = differences + unmet + [source.price]
+    criteria = differences + unmet + [source.price].compactMap(\.self)
   }
 
   /// The design that beats every other one, and the weakest reason among those pairwise wins.

@@ -52,25 +52,8 @@ package struct PlanText {
       } ?? step.briefFix
     let main =
       "**\(Phrasing.capitalized(String(Sentences.first(action).trimmingSuffix("."))))** (step \(index + 1))."
-    // Mention a migration to new stores after the main step, because it takes far longer.
-    let warnings = lostWithNewStores.map {
-      "In the proposed stores, \(MarkdownText.code($0.text)) is \($0.status.label), because \($0.reason). Resolve that before you migrate."
-    }
-    return
-      ([main, TargetSections(report)?.newArchitecture].compactMap(\.self) + unique(warnings) + [
-        ending
-      ])
-      .joined(separator: " ")
+    return [main, ending].compactMap(\.self).joined(separator: " ")
       + (report.simplerDesign.map { "\n\n" + text($0, isMain: false) } ?? "")
-  }
-
-  /// The requirements that hold with the current stores but not with the proposed stores.
-  var lostWithNewStores: [StatedRequirement] {
-    guard let target = report.target, !target.stores.isEmpty else { return [] }
-    let held = Set(plan.unconditional.requirements.stated.filter(\.conclusion.holds).map(\.path))
-    return target.analysis.requirements.stated.filter {
-      held.contains($0.path) && !$0.conclusion.holds
-    }
   }
 
   /// A sentence that justifies making no changes; `nil` unless every requirement is met.
@@ -86,19 +69,10 @@ package struct PlanText {
   }
 
   private func text(_ simpler: SimplerDesign, isMain: Bool) -> String {
-    let design = simpler.design
     let old = Phrasing.subjects(simpler.replaced, limit: 8, style: MarkdownText.code)
     let gone = plan.steps.indices.filter {
       simpler.closed.contains(plan.steps[$0].findings[0].fingerprint)
     }
-    let conditions = design.analysis.requirements.stated.filter {
-      $0.status != .met && $0.path.contains("requirements")
-    }
-    let missed = codes(unique(conditions.filter { $0.status == .notMet }.map(\.name)))
-    let proviso =
-      codes(unique(conditions.filter { $0.status != .notMet }.map(\.name))).map {
-        " (with conditions on \($0))"
-      } ?? ""
     let graph = report.analysis.facts.graph
     let services = graph.services.count { !$0.isExternal }
     let operations = graph.operations.count { !$0.stores.isEmpty || !$0.consumes.isEmpty }
@@ -108,18 +82,14 @@ package struct PlanText {
       gone.isEmpty
         ? nil
         : "It would make \(Phrasing.steps(gone)) unnecessary.",
-      missed.map { "Neither design meets \($0) without the steps below." },
       "To move, you migrate \(Phrasing.count(graph.data.count, "data item")), and port the data access of \(Phrasing.count(operations, "operation")).",
-      design.growth.map { growth in
-        growth.breaksAt.map { "Revisit it before the load grows \(countText($0)) times." }
-          ?? "With more nodes, it handles \(countText(growth.holdsAt)) times today's load."
-      },
+      simpler.limit,
       "To see that design, remove the stores from a copy of the spec, and set `stage: greenfield`.",
     ]
     let list: String = lines.compactMap { $0 }.map { "\n- \($0)" }.joined()
     return
-      "**\(isMain ? "Replace" : "Afterward, consider replacing") \(old) with \(Phrasing.joined(unique(design.stores.map(\.title)))).** \(Phrasing.capitalized(simpler.reason)). "
-      + "The smaller design meets \(missed == nil ? "the same requirements" : "every requirement that is met today")\(proviso) for \(CostEstimate.rangeText(design.score.cost.total)) a month, instead of \(CostEstimate.rangeText(simpler.currentPrice)).\n"
+      "**\(isMain ? "Replace" : "Afterward, consider replacing") \(old) with one database.** \(Phrasing.capitalized(simpler.reason)). "
+      + "The requirements need only \(English.lowercasingFirst(simpler.replication)).\n"
       + list
   }
 
@@ -217,11 +187,8 @@ package struct PlanText {
             report.analysis.facts.graph.store($0)?.allRegions.count ?? 0 > 1
           }
       }
-    let lost = lostWithNewStores
+
     let outcomes = byPath(report.analysis).mapValues { stated in
-      if let moved = lost.first(where: { $0.path == stated.path }) {
-        return "\(moved.status.label) in the new stores"
-      }
       let relaxing = options.filter { $0.edits.contains(where: stated.isChanged) }.map(\.finding)
       let relaxed = relaxing.isEmpty ? nil : "relaxed\(steps(of: relaxing))"
       guard let after = chosen[stated.path] else { return relaxed ?? "–" }

@@ -22,19 +22,16 @@ extension ResultBuilder {
       kept: report.approach.explained.filter { !table.changes($0) }.map(report.approach.reported),
       explainsDecisions: explains,
       operations: described.flatMap {
-        OperationDesign.table($0, limit: limit(8))
+        OperationDesign.table($0.analysis, limit: limit(8))
       }, dataFlow: .dataFlow(of: analysis, marking: report.steps.major))
   }
 
   var target: ReportedTarget? {
     sections.map { sections in
-      let design = sections.target
-      var target = ReportedTarget(summary: sections.summary, isImpossible: sections.isImpossible)
-      (target.blueprints, target.storeSteps) = (
-        BlueprintSections(sections).approach, sections.storeSteps
-      )
-      (target.migration, target.migrationQuestion) = (design.migration, design.migrationQuestion)
-      target.skillGaps = sections.skillGaps
+      var target = ReportedTarget(summary: sections.summary)
+      let migration = sections.target.migration
+      target.blueprints = BlueprintSections(sections.target, file: report.fileArguments).approach
+      (target.migration, target.migrationQuestion) = (migration.phases, migration.question)
       return target
     }
   }

@@ -12,7 +12,7 @@ extension ResultBuilder {
 
   var figures: ReportedFigures {
     var figures = ReportedFigures()
-    let rows = OperationRows(analysis: analysis, sourceMap: report.sourceMap).rows
+    let rows = OperationRows(analysis: analysis).rows
     figures.guarantees = rows
     figures.omittedGuarantees = analysis.operations.count - rows.count
     let budgets = BudgetSection(analysis: analysis, prose: prose)
@@ -33,8 +33,16 @@ extension ResultBuilder {
       dataFlow: .dataFlow(of: analysis, marking: report.steps.major),
       lifecycles: LifecycleDiagram.all(in: analysis),
       latencies: groups.prefix(NumbersSections.operationGroupLimit).compactMap(latency),
-      staleness: staleness(groups), candidates: Once { self.candidates },
+      staleness: staleness(groups),
       operations: names(at: OperationRows(analysis: analysis).shown))
+  }
+
+  /// The charts of a system that has no stores to draw, and no estimates.
+  func charts(ofAdvice dataFlow: FlowDiagram) -> ReportedCharts {
+    ReportedCharts(
+      topology: TopologyLayout(regions: [], distances: [], changes: []), dataFlow: dataFlow,
+      lifecycles: [], latencies: [], staleness: [],
+      operations: [])
   }
 
   private func names(at indices: [Int]) -> [String] {
@@ -78,27 +86,4 @@ extension ResultBuilder {
     return curves
   }
 
-  private var candidates: [ReportedCharts.Candidate] {
-    guard report.describesTarget, let target = report.target else { return [] }
-    let chosen = target.score.cost.total
-    let others = target.alternatives.prefix(DesignTradeOffs.alternativeLimit).map {
-      ($0.summary, $0.score.cost.total, $0.analysis)
-    }
-    return ([("Chosen design", chosen, target.analysis)] + others).map { title, dollars, design in
-      // If the price rounds to the same text as the chosen design's price, show the difference
-      // instead.
-      let (text, more) = (dollarText(dollars), dollars - chosen)
-      let isHidden = abs(more) >= 1 && text == dollarText(chosen)
-      let requests = zip(design.facts.graph.operations, design.numbers.operations).filter(
-        \.0.isRequest)
-      return .init(
-        title: title, dollars: dollars,
-        costText: isHidden ? "\(dollarText(abs(more))) \(more > 0 ? "more" : "less")" : text,
-        latencies: requests.compactMap { node, numbers in
-          numbers.latency.map {
-            (node.name, $0.milliseconds(atQuantile: 0.99), numbers.isLatencyBound)
-          }
-        })
-    }
-  }
 }

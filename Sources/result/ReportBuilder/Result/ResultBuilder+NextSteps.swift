@@ -36,20 +36,17 @@ extension ResultBuilder {
 
   private var command: String? {
     guard let sections else { return nil }
-    if !sections.target.stores.isEmpty || !sections.target.blueprints.isEmpty {
-      return sections.command
-    }
     guard steps.contains(where: { $0.patch != nil }) else { return nil }
-    if sections.target.followsPlan, sections.target.isChanged {
+    if sections.target.isChanged {
       let rest =
         report.plan().patches.contains(where: \.isChoice) ? " that need no decision" : ""
       return
-        "\(MarkdownText.code("dsdesign design \(sections.fileName)")) prints the spec with the patches\(rest)."
+        "\(MarkdownText.code("dsdesign design \(report.fileArguments)")) prints the spec with the patches\(rest)."
     }
     // Suggest `fix --all` only if some patch is automatic. A patch for a requirement conflict is
     // not, because the user must choose the option.
     guard steps.contains(where: { $0.patch != nil && $0.choice == nil }) else { return nil }
-    let command = MarkdownText.code("dsdesign fix --all \(sections.fileName)")
+    let command = MarkdownText.code("dsdesign fix --all \(report.fileArguments)")
     return
       "\(command) applies the automatic patches to the spec, and lists those that you must select yourself."
   }

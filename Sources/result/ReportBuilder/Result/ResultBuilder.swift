@@ -10,10 +10,11 @@ extension ResultBuilder {
   /// - Parameter triage: The comparison of the findings with a baseline, if there is one.
   func result(triage: Triage?) -> ReportResult {
     let builder = self
-    let system = ReportedSystem(
+    var system = ReportedSystem(
       name: analysis.description.system.value.name.value, file: analysis.facts.file,
-      sourceName: report.sourceName, hasSpec: report.hasSpec, date: analysis.options.today
+      hasSpec: report.hasSpec, date: analysis.options.today
     )
+    system.hasStores = !analysis.description.stores.isEmpty
     return ReportResult(
       system: system, detail: detail, knowledge: analysis.knowledge,
       isCompared: triage?.isCompared == true, counts: report.counts,
@@ -22,7 +23,7 @@ extension ResultBuilder {
       conflicts: Once { builder.conflicts }, context: Once { builder.context },
       approach: Once { builder.approach }, recommendation: Once { builder.recommendation },
       plan: Once { builder.plan }, target: Once { builder.target },
-      tradeOffs: Once { builder.tradeOffs },
+
       failures: Once { FailureRows(builder.analysis, isFull: builder.isFull).reported },
       figures: Once { builder.figures },
       charts: Once { builder.charts(marking: builder.report.steps.major) },
@@ -52,8 +53,7 @@ final class ResultBuilder: Sendable {
   /// With more steps than this, the default report shortens every step.
   private static let explainedSteps = 5
 
-  /// - Parameter fixesFindings: Whether the steps are those that fix the findings.
-  init(_ report: Report, detail: ReportResult.Detail, fixesFindings: Bool) {
+  init(_ report: Report, detail: ReportResult.Detail) {
     (self.report, self.detail) = (report, detail)
     let limit = ReportResult.rowLimit
     // Do not limit the number of problems for a scan of deployment files, because a scan's report
@@ -64,7 +64,7 @@ final class ResultBuilder: Sendable {
     lazyProse = Once { Prose(report.analysis) }
     lazySections = Once { TargetSections(report) }
     lazySteps = Once {
-      guard fixesFindings else { return [] }
+
       let count = report.steps.major.count
       return switch detail {
       case .full: problems.value

@@ -10,42 +10,32 @@ struct DecisionRecords {
   let builder: ReviewBuilder
 
   private var analysis: Analysis { builder.analysis }
-  private var sections: DecisionSections { builder.decisionSections }
   private var prose: Prose { builder.prose }
 
-  /// The rejected options of the main decisions. For an existing system, the decisions that the
-  /// plan changes come first. If there are few of those, decisions that are already implemented
-  /// follow.
+  /// The rejected options of the main decisions. Those that the plan changes come first. If there are
+  /// few of those, decisions that are already implemented follow.
   var alternatives: [ReviewContent.Alternative] {
-    // Disable footnotes in this table, because the decision records cite the sources.
-    let sections = DecisionSections(report: builder.report, prose: prose, notes: Footnotes([:]))
-    func options(_ group: DecisionGroup) -> [ReviewContent.Decision.Option] {
-      sections.reasons(against: group, limit: 2).map {
-        .init(title: $0.title, reason: $0.reason)
-      }
-    }
-    let (isProposal, groups) = (builder.report.isProposal, builder.groups)
-    let ofSteps = groups.filter { !isProposal && $0.isProposed }.compactMap {
-      group -> (step: Int, title: String, options: [ReviewContent.Decision.Option])? in
+    let (groups, limits) = (builder.groups, ReviewBuilder.recordLimits)
+    let ofSteps = groups.filter(\.isProposed).compactMap {
+      group -> (step: Int, title: String, group: DecisionGroup)? in
       let steps = builder.steps(of: group)
-      return steps.first.map { ($0, "\(title(group)) (\(Phrasing.steps(steps)))", options(group)) }
+      return steps.first.map { ($0, "\(title(group)) (\(Phrasing.steps(steps)))", group) }
     }.sorted { $0.step < $1.step }
     let kept = groups.filter { group in
-      !isProposal && group.current == group.choice && builder.isRealChoice(group)
+      !group.isProposed && builder.isRealChoice(group)
         && builder.report.approach.explained.contains { $0.option === group.option }
-    }.map { (title($0), options($0)) }
+    }.map { (title($0), $0) }
     let all =
-      (isProposal ? builder.key : []).map { ($0.title, $0.options) }
-      + ofSteps.map { ($0.title, $0.options) }
-      + kept.prefix(max(0, DesignDecisions.limits.lowerBound - ofSteps.count))
-    return all.filter { !$0.1.isEmpty }.prefix(DesignDecisions.limits.upperBound).flatMap {
-      title, options in
-      options.prefix(2).map {
-        .init(
-          decision: MarkdownText.cell(title), option: MarkdownText.cell($0.title),
-          reason: MarkdownText.cell($0.reason))
+      ofSteps.map { ($0.title, $0.group) } + kept.prefix(max(0, limits.lowerBound - ofSteps.count))
+    // The decision records cite the sources.
+    return all.map { ($0, options($1, notes: Footnotes([:]))) }.filter { !$1.isEmpty }
+      .prefix(limits.upperBound).flatMap { title, options in
+        options.prefix(2).map {
+          .init(
+            decision: MarkdownText.cell(title), option: MarkdownText.cell($0.title),
+            reason: MarkdownText.cell($0.reason))
+        }
       }
-    }
   }
 
   /// The load and the stated requirements of the operations that a decision affects.
@@ -75,46 +65,54 @@ struct DecisionRecords {
     )
   }
 
-  /// The record of a choice of the target design.
-  func record(_ decision: DesignDecision) -> ReviewContent.Decision {
-    let situation = situation(of: decision.subjects)
-    let benefits = decision.benefits + situation.met
-    return .init(
-      title: decision.title,
-      context: (situation.sentences + [decision.context]).joined(separator: " "), today: nil,
-      options: decision.options, decision: decision.summary,
-      because: decision.alternatives.isEmpty
-        ? "It follows from the spec, and the search priced no alternative."
-        : "It ranks above each alternative, for the reasons given.",
-      benefits: benefits.isEmpty ? [decision.summary] : benefits,
-      consequences: decision.consequences.isEmpty
-        ? "It is one more mechanism to build and to operate."
-        : decision.consequences.joined(separator: " "), evidence: nil,
-      revisitWhen: nil, simpler: nil)
-  }
-
   /// The record of a decision about an existing system.
   func record(_ group: DecisionGroup) -> ReviewContent.Decision {
-    let bindings = analysis.facts.bindings(group.decisions[0].subject)
-    let fixed = builder.findings(fixedWith: group)
-    let problems = fixed.prefix(3).map { prose.full($0.findings[0].message) }
+    let (texts, bindings) = (group.option.texts, analysis.facts.bindings(group.subjects[0]))
+    let fixed = builder.findings(fixedWith: group).prefix(3)
+    let situation = situation(of: group.subjects.map(\.name))
     let context =
-      situation(of: group.decisions.map(\.subject.name)).sentences + problems + [
-        prose.full(group.topic.asks, bindings)
-      ]
-    let closed = fixed.prefix(3).map { "It addresses *\(MarkdownText.fragment($0.rule.title))*." }
-    let revisit = group.option.revisit.map { sections.condition($0, bindings) }
+      situation.sentences + fixed.map { prose.full($0.findings[0].message) }
+      + [group.topic.asks].compactMap(\.self).map { prose.full($0, bindings) }
+    let closed = fixed.map { "It addresses *\(MarkdownText.fragment($0.rule.title))*." }
+    let revisit = texts.revisit.map {
+      English.lowercasingFirst(String(prose.part($0, bindings).trimmingSuffix(".")))
+    }
+    let costs = texts.costs.map { prose.full($0, bindings) }
+    let reason = group.choices.prefix(8).lazy.compactMap { choice in
+      choice.reason(for: group.option).map { text($0, about: choice, notes: builder.notes) }
+    }.first
+    let origin =
+      group.isProposed ? "It follows from the fixes in the plan." : "The spec already uses it."
+    let simpler = group.topic.options.first { option in
+      option.id == texts.simpler && option !== group.current
+        && group.choices.allSatisfy { $0.allows(option) }
+    }
     return .init(
-      title: title(group), context: context.joined(separator: " "),
-      today: today(group), options: options(group),
-      decision: prose.full(group.option.summary, bindings),
-      because: sections.why(group),
-      benefits: closed.isEmpty
-        ? [sections.mainReason(group) ?? "It is the simplest option that works."] : closed,
-      consequences: consequences(group, bindings),
+      title: title(group), context: context.joined(separator: " "), today: today(group),
+      options: options(group, notes: builder.notes), decision: prose.full(texts.summary, bindings),
+      because: reason.map { "A simpler option is ruled out. \($0)" } ?? origin,
+      benefits: closed.isEmpty ? situation.met : closed,
+      consequences: costs.isEmpty ? "No known drawbacks." : costs.joined(separator: " "),
       evidence: evidence(group),
       revisitWhen: revisit.isEmpty ? nil : revisit.joined(separator: "; or ") + ".",
-      simpler: sections.simpler(group))
+      simpler: simpler.map {
+        "\(MarkdownText.fragment($0.title)): \(prose.full($0.texts.summary, bindings))"
+      })
+  }
+
+  private func text(
+    _ objection: ApproachOption.Objection, about choice: ApproachChoice, notes: Footnotes
+  ) -> String {
+    prose.full(objection.why, analysis.facts.bindings(choice.subject))
+      + notes.marks(objection.sources)
+  }
+
+  private func objection(to option: ApproachOption, in group: DecisionGroup, notes: Footnotes)
+    -> String?
+  {
+    group.choices.prefix(8).lazy.compactMap { choice in
+      choice.objection(to: option).map { (choice, $0) }
+    }.first.map { text($1, about: $0, notes: notes) }
   }
 
   private func title(_ group: DecisionGroup) -> String {
@@ -125,31 +123,31 @@ struct DecisionRecords {
     guard let current = group.current else {
       return group.described(in: analysis, prose: builder.prose).map { "\($0)." }
     }
-    if current == group.choice { return nil }
-    let option = "*\(Phrasing.capitalized(builder.title(group.topic.options[current])))*"
-    return sections.reason(group, current).map { "\(option). \($0)" }
-      ?? "\(option). This option is viable, but the proposed one is a better fit."
+    guard group.isProposed else { return nil }
+    let option = "*\(Phrasing.capitalized(builder.title(current)))*."
+    return objection(to: current, in: group, notes: builder.notes).map { "\(option) \($0)" }
+      ?? option
   }
 
-  /// The options other than the chosen and the current one, closest alternatives first.
-  private func options(_ group: DecisionGroup) -> [ReviewContent.Decision.Option] {
-    sections.reasons(against: group, limit: Self.optionLimit).map {
-      .init(title: $0.title, reason: $0.reason)
+  /// The three options nearest to the chosen one that a fact rules out, apart from the current one.
+  private func options(_ group: DecisionGroup, notes: Footnotes) -> [ReviewContent.Decision.Option]
+  {
+    let all = group.topic.options
+    let chosen = all.firstIndex { $0 === group.option } ?? 0
+    let others = all.indices.sorted { abs($0 - chosen) < abs($1 - chosen) }.map { all[$0] }.filter {
+      option in
+      option !== group.option && option !== group.current && !option.isFlaw
+        && group.choices.prefix(8).contains { !$0.allows(option) }
+    }
+    return others.prefix(3).compactMap { option in
+      objection(to: option, in: group, notes: notes).map {
+        .init(title: MarkdownText.fragment(option.title), reason: $0)
+      }
     }
   }
 
-  /// The maximum number of rejected options that are shown with their reasons.
-  private static let optionLimit = 3
-
-  private func consequences(_ group: DecisionGroup, _ bindings: [Value]) -> String {
-    let costs = group.option.costs.map { prose.full($0, bindings) }
-    let against = sections.against(group).map { [$0] } ?? []
-    let all = costs + against
-    return all.isEmpty ? "No known drawbacks." : all.joined(separator: " ")
-  }
-
   private func evidence(_ group: DecisionGroup) -> String? {
-    let subjects = group.decisions.map(\.subject)
+    let subjects = group.subjects
     let fixed = builder.findings(fixedWith: group)
     // Step numbers change from one review to the next, so findings are named by their rule.
     let rules = Phrasing.joined(fixed.map { "`\($0.rule.id)`" })
@@ -157,7 +155,7 @@ struct DecisionRecords {
       builder.numbers.options(for: subjects, topic: group.topic),
       fixed.isEmpty
         ? nil : "For the consequences of not making this change, see \(rules).",
-      sections.uncertainty(group).map(Phrasing.capitalized),
+
     ].compactMap(\.self)
     return parts.isEmpty ? nil : parts.joined(separator: " ")
   }

@@ -24,14 +24,6 @@ struct QuestionsSection {
   }
 
   var questions: ReviewContent.Questions {
-    // For a proposal, list its assumptions. The analysis's questions concern keys of the generated
-    // spec, which the user has not written.
-    if builder.report.isProposal {
-      let items = numbered(
-        builder.design?.sections.assumptions.map { "Confirm: \(English.lowercasingFirst($0))" }
-          ?? [])
-      return .init(items: items, key: items, further: nil)
-    }
     let prose = builder.prose
     let next = QuestionText(builder.report.analysis, prose: prose)
     let full = next.questionLines(Self.fullLimit)

@@ -14,29 +14,23 @@ final class ReviewBuilder {
   let prose: Prose
   let notes: Footnotes
   let numbers: NumbersSections
-  let decisionSections: DecisionSections
   let groups: [DecisionGroup]
   /// The open findings by cause, in the order of the plan's steps.
   let entries: [FindingSummary.Entry]
-  /// The target design; `nil` if the report does not describe one.
-  let design: DesignDecisions?
-  /// The choices of the target design that are hard to reverse.
-  let key: [DesignDecision]
 
   var analysis: Analysis { report.analysis }
 
   /// The maximum number of rows of one kind. The JSON report has all of them.
   static let rowLimit = ReportResult.rowLimit
 
+  /// The usual number of decisions that deserve a record. A simple system can have fewer.
+  static let recordLimits = 3...6
+
   init(_ document: ResultBuilder) {
     (self.document, report, prose) = (document, document.report, document.prose)
     notes = Footnotes(report.analysis.knowledge.citations)
     numbers = NumbersSections(analysis: report.analysis)
-    decisionSections = DecisionSections(report: report, prose: prose, notes: notes)
-    design = DesignDecisions(report)
-    key = design?.key ?? []
-    groups =
-      report.isProposal ? report.decisionGroups : decisionSections.ranked(report.decisionGroups)
+    groups = report.proposal == nil ? report.decisionGroups : []
     entries = FindingSummary(report: report, prose: prose).allEntries
   }
 
@@ -46,8 +40,7 @@ final class ReviewBuilder {
   private init(copying other: ReviewBuilder) {
     (document, report, prose, numbers) = (other.document, other.report, other.prose, other.numbers)
     notes = Footnotes(other.notes.citations)
-    decisionSections = DecisionSections(report: report, prose: prose, notes: notes)
-    (groups, entries, design, key) = (other.groups, other.entries, other.design, other.key)
+    (groups, entries) = (other.groups, other.entries)
   }
 
   var content: ReviewContent {
@@ -58,28 +51,31 @@ final class ReviewBuilder {
       details: Once { [document] in ReviewBuilder(document).details })
   }
 
-  private var details: ReviewContent.Details {
-    let summary = SummarySection(builder: self)
+  /// The reasoning behind each cause of findings, and its sources.
+  var findingDetails: (reasoning: [[RuleText]], count: Int, areGrouped: Bool, references: [String])
+  {
     let sections = FindingSections(report: report, prose: prose, notes: notes)
-    // `references` must be last, because the earlier arguments add the footnotes.
+    let reasoning = entries.prefix(Self.rowLimit).map { $0.groups.map(sections.section) }
+    let findings = entries.flatMap(\.groups).reduce(0) { $0 + $1.findings.count }
+    return (reasoning, entries.count, findings > entries.count, notes.lines)
+  }
+
+  private var details: ReviewContent.Details {
+    let (summary, findings) = (SummarySection(builder: self), findingDetails)
     return .init(
       purpose: ContextParagraph(analysis: analysis).purpose, caveats: summary.caveats,
-      missed: summary.missed, survival: survival,
-      reasoning: entries.prefix(Self.rowLimit).map { $0.groups.map(sections.section) },
-      problemCount: entries.count,
-      areGrouped: entries.flatMap(\.groups).reduce(0) { $0 + $1.findings.count } > entries.count,
-      questions: QuestionsSection(builder: self).questions,
-      target: design.map { target($0.sections) }, references: notes.lines)
+      missed: summary.missed, survival: survival, reasoning: findings.reasoning,
+      problemCount: findings.count, areGrouped: findings.areGrouped,
+      questions: QuestionsSection(builder: self).questions, target: document.sections.map(target),
+      references: findings.references)
   }
 
   /// The open findings that a decision's option addresses.
   func findings(fixedWith group: DecisionGroup) -> [FindingGroup] {
     let names = Set(
-      group.decisions.flatMap { decision in
-        [decision.subject.name] + ["writes", "writers"].flatMap(decision.subject.names(of:))
-      })
+      group.subjects.flatMap { [$0.name] + ["writes", "writers"].flatMap($0.names(of:)) })
     return entries.flatMap(\.groups).filter { found in
-      group.option.recipe.covers.contains(found.rule.id)
+      group.option.texts.covers.contains(found.rule.id)
         && found.findings.contains { names.contains($0.subject.name) }
     }
   }
@@ -98,27 +94,19 @@ final class ReviewBuilder {
   }
 
   /// An option's title, formatted for use inside a sentence.
-  func title(_ option: DecisionOption) -> String {
+  func title(_ option: ApproachOption) -> String {
     MarkdownText.cell(English.lowercasingFirst(MarkdownText.fragment(option.title)))
   }
 
   private func target(_ sections: TargetSections) -> ReviewContent.Target {
-    let target = sections.target
-    let choices = (target.isProposal ? target.choices : []).filter { !$0.steps.isEmpty }
-    let instructions = choices.groups(by: \.instruction).map { alike in
-      let names = Phrasing.subjects(alike.map(\.subject), limit: 4, style: MarkdownText.code)
-      return "\(names): \(alike[0].instruction)"
-    }
+    let analysis = sections.target.analysis
     return .init(
-      dataFlow: .dataFlow(of: target.analysis),
-      operations: OperationDesign.table(target, limit: Self.rowLimit),
-      relaxations: sections.relaxations, atRisk: sections.atRisk,
-      alternatives: sections.rejected + sections.revisit, instructions: instructions,
-      command: sections.command)
+      dataFlow: .dataFlow(of: analysis),
+      operations: OperationDesign.table(analysis, limit: Self.rowLimit), command: sections.command)
   }
 
   private var guarantees: ReviewContent.Guarantees {
-    let table = OperationRows(analysis: analysis, sourceMap: report.sourceMap)
+    let table = OperationRows(analysis: analysis)
     let rows = zip(table.shown, table.rows).map { index, row in
       ReviewContent.Guarantees.Row(
         operation: MarkdownText.tableCode(row.name), needs: row.needs, because: row.because,

@@ -13,40 +13,7 @@ struct SummarySection {
 
   private var analysis: Analysis { builder.analysis }
 
-  private var proposal: TargetSections? {
-    builder.report.isProposal ? builder.design?.sections : nil
-  }
-
-  private func conditions(of proposal: TargetSections) -> [String] {
-    guard proposal.target.obstacles.isEmpty else { return [] }
-    let shortfalls = DesignTradeOffs(builder.report, proposal).shortfalls.count
-    let assumptions = proposal.assumptions.count
-    let summary = ProposalSummary(proposal.target)
-    let (outlined, undesigned) = (summary.undecided, summary.keys(.notShown).count)
-    return [
-      summary.verdict.undecidedChecks == 0
-        ? nil : "Complete the analysis: `dsdesign verify` on the target spec names each limit.",
-      outlined.isEmpty
-        ? nil
-        : "Make the decisions for \(builder.names(outlined, limit: 6)).",
-      undesigned == 0
-        ? nil
-        : "Design the \(undesigned == 1 ? "need that is" : "\(undesigned) needs that are") not verified, or drop \(undesigned == 1 ? "it" : "them").",
-      shortfalls == 0
-        ? nil
-        : "Have a named owner accept \(shortfalls == 1 ? "the" : "each") shortfall, or change the requirement behind it.",
-      summary.verdict.isClear
-        ? nil
-        : "Complete the spec that `dsdesign design` prints, and review that spec.",
-      assumptions == 0
-        ? nil
-        : "Confirm the assumptions under *Next Steps*.",
-    ].compactMap(\.self)
-  }
-
-  var conditions: [String] { proposal.map(conditions(of:)) ?? findingConditions }
-
-  private var findingConditions: [String] {
+  var conditions: [String] {
     let steps = builder.document.steps
     func condition(_ text: String, where matches: (PresentedFinding) -> Bool) -> String? {
       let own = steps.indices.filter { steps[$0].severity >= .medium && matches(steps[$0]) }
@@ -87,11 +54,6 @@ struct SummarySection {
   }
 
   var caveats: String? {
-    if let proposal {
-      return proposal.target.obstacles.isEmpty
-        ? "The spec has no architecture yet, so everything in this review is still to be built."
-        : "There is no design to approve."
-    }
     let count = QuestionsSection(builder: builder).seriousCount
     let isBlocked = !builder.report.verdict.needsScope
     let hasSerious = analysis.findings.contains { !$0.isAccepted && $0.rule.severity >= .high }

@@ -1,3 +1,4 @@
+import Knowledge
 import Analysis
 import Consistency
 import Design
@@ -72,12 +73,6 @@ struct OperationDesign {
     return unique(words)
   }
 
-  /// Whether the operation only updates derived data, in the background.
-  private var isCopying: Bool {
-    !node.isRequest && !node.writes.isEmpty
-      && node.writes.allSatisfy { !$0.value.derivedFrom.isEmpty }
-  }
-
   /// A suffix that qualifies the consistency model, such as ", per step" for separate commits, or a
   /// note that derived data lags its source.
   var scope: String {
@@ -91,51 +86,39 @@ struct OperationDesign {
       isStrong && (pattern ?? .uncoordinated) == .uncoordinated && commits.count > 1
       && commits.contains { $0 == nil || $0 != commits[0] }
     let breaksOnFailover =
-      model == "linearizable" && DecisionSections.canLoseWritesOnFailover(operation.subject)
+      model == "linearizable" && operation.subject.canLoseWritesOnFailover
     return (isSaga || isStepwise ? ", per step" : "")
       + (breaksOnFailover ? " (not across failovers)" : "")
       + (lagging.map { "; \(MarkdownText.tableCode($0.name)) lags" } ?? "")
   }
 
-  /// The table of the user's operations. Operations that work alike share a row.
-  static func table(_ target: TargetDesign, limit: Int) -> OperationTable? {
-    let analysis = target.analysis
-    let own = analysis.operations.indices.filter { target.isUsers(analysis.operations[$0].subject) }
+  /// The table of operations. Operations that work alike share a row.
+  static func table(_ analysis: Analysis, limit: Int) -> OperationTable? {
     var patterns: [String: [String]] = [:]
     // Outlined operations are atomic only per step, because their calls are outside their
     // transactions.
-    let choices = target.choices + (target.isProposal ? [] : target.score.outlines)
-    var outlined = choices.outlinedOperations
+    var outlined = analysis.outlines.wholeOperations
     for operation in analysis.facts.graph.operations {
-      guard let design = target.blueprints.owning(operation.name) else { continue }
+      guard let design = analysis.blueprints.owning(operation.name) else { continue }
       patterns[operation.name] =
         design.fit == .outline
         ? ["outline"] : design.entry(in: design.text.operations, for: operation.name).map { [$0] }
       if !operation.effects.isEmpty { outlined.append(operation.name) }
     }
-    for choice in choices
-    where choice.page != nil && choice.outline?.isWhole != false && !Approach.decides(choice) {
-      let title =
-        English.lowercasingFirst(choice.title) + (choice.outline == nil ? "" : " (outline)")
-      for name in choice.operations { patterns[name, default: []].append(title) }
+    for outline in analysis.outlines.all where outline.isWhole {
+      patterns[outline.subject.name, default: []].append(
+        English.lowercasingFirst(outline.option.title) + " (outline)")
     }
-    let rows = own.prefix(10 * limit).map { index -> OperationTable.Row in
+    let rows = analysis.operations.indices.prefix(10 * limit).map { index -> OperationTable.Row in
       let design = OperationDesign(analysis, at: index)
-      // Show updates of derived data as eventually consistent, whatever their store guarantees.
-      let isCopying = target.isProposal && design.isCopying
       let model: String? =
-        if isCopying {
-          OperationRows.words(forModel: "eventual")
-        } else if outlined.contains(design.name), !design.behavior.isToImplement {
+        if outlined.contains(design.name), !design.behavior.isToImplement {
           design.node.writes.isEmpty ? nil : "each step is atomic"
         } else {
           design.model.map { OperationRows.words(forModel: $0) + design.scope }
         }
       let partition = design.behavior.inPartition.map { behavior in
-        (design.behavior.stance.flatMap {
-          isCopying && $0 == .consistent ? nil : "\($0.rawValue): "
-        } ?? "")
-          + behavior
+        (design.behavior.stance.map { "\($0.rawValue): " } ?? "") + behavior
       }
       return .init(
         operations: [design.name],
@@ -151,7 +134,8 @@ struct OperationDesign {
     return merged.isEmpty
       ? nil
       : OperationTable(
-        rows: merged, limit: limit, omitted: own.count - merged.flatMap(\.operations).count)
+        rows: merged, limit: limit,
+        omitted: analysis.operations.count - merged.flatMap(\.operations).count)
   }
 }
 
@@ -173,6 +157,16 @@ extension OperationNode {
     reads.first { item in
       !item.value.derivedFrom.isEmpty && !writes.contains { $0 === item }
         && item.writers.contains { !$0.isRequest }
+    }
+  }
+}
+
+extension Subject {
+  /// Whether the operation writes to a store that can lose acknowledged writes on failover.
+  var canLoseWritesOnFailover: Bool {
+    record.records("written_stores").contains {
+      $0.string("loses_acknowledged") == "failover"
+        && $0.records("default_writers").contains(identical: record)
     }
   }
 }

@@ -36,23 +36,11 @@ extension ReviewContent {
   package struct Target: Sendable {
     package let dataFlow: FlowDiagram
     package let operations: OperationTable?
-    /// The requirements that the target relaxes, and those that it puts at risk.
-    package let relaxations: [String]
-    package let atRisk: [String]
-    /// The rejected designs, and the conditions for designing again.
-    package let alternatives: [String]
-    /// What to build for a proposal, besides its stores.
-    package let instructions: [String]
-    /// A sentence with the command that prints the target spec.
+    /// How to get the target spec.
     package let command: String?
 
-    package init(
-      dataFlow: FlowDiagram, operations: OperationTable?, relaxations: [String], atRisk: [String],
-      alternatives: [String], instructions: [String], command: String?
-    ) {
-      (self.dataFlow, self.operations, self.relaxations) = (dataFlow, operations, relaxations)
-      (self.atRisk, self.alternatives, self.instructions) = (atRisk, alternatives, instructions)
-      self.command = command
+    package init(dataFlow: FlowDiagram, operations: OperationTable?, command: String?) {
+      (self.dataFlow, self.operations, self.command) = (dataFlow, operations, command)
     }
   }
 

@@ -1,3 +1,4 @@
+import Knowledge
 import Consistency
 import FactDefinitions
 import Parallel
@@ -10,28 +11,24 @@ struct FeasibilityStage {
   let graph: Graph
   let assumed: AssumedValues
 
-  /// Returns the operations' requirement conflicts. `decisions` resolves those about availability
+  /// Returns the operations' requirement conflicts. `stance` resolves those about availability
   /// during a network partition.
-  func feasibilityConflicts(_ operations: [OperationAnalysis], _ decisions: [Decision])
+  func feasibilityConflicts(_ operations: [OperationAnalysis], stance: (Subject) -> CAPChoice?)
     -> [FeasibilityConflict]
   {
-    let stances = Dictionary(
-      decisions.filter { $0.stance != nil }.map { ($0.subject.name, $0) },
-      uniquingKeysWith: { first, _ in first })
-
-    return feasibilityConflicts(operations).map { clash in
+    feasibilityConflicts(operations).map { clash in
       // If the spec requires the operation to reject requests during a partition, do not let a
       // decision resolve the conflict. A CP decision would relax that requirement, which means
       // staying available, the opposite of what was decided.
       let own = graph.operations[clash.operation].plan.requirements.onPartition
       guard own?.value != .refuse else { return clash }
-      return stances[clash.subject].flatMap { decided(clash, $0) } ?? clash
+      return stance(operations[clash.operation].subject).flatMap { decided(clash, $0) } ?? clash
     }
   }
 
-  private func decided(_ clash: FeasibilityConflict, _ decision: Decision) -> FeasibilityConflict? {
+  private func decided(_ clash: FeasibilityConflict, _ stance: CAPChoice) -> FeasibilityConflict? {
     let given: [FeasibilityRequirements.Kind] =
-      decision.stance == .refuses ? [.partition] : [.consistency, .staleness]
+      stance == .refuses ? [.partition] : [.consistency, .staleness]
     let relaxationIndex = given.lazy.compactMap { kind in
       clash.relaxations.firstIndex { $0.gives == [kind.rawValue] }
     }.first
@@ -39,7 +36,7 @@ struct FeasibilityStage {
     return FeasibilityConflict(
       operation: clash.operation, subject: clash.subject, requirements: clash.requirements,
       because: clash.because, relaxations: clash.relaxations, settled: relaxationIndex,
-      settledBy: decision.topic.id, isDecided: true)
+      settledBy: "cap-stance", isDecided: true)
   }
 
   private func feasibilityConflicts(_ operations: [OperationAnalysis]) -> [FeasibilityConflict] {

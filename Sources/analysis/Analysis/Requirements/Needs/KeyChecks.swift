@@ -70,7 +70,7 @@ struct KeyChecks {
     let users: [Node] = [item] + item.writers
     func lifecycle(_ property: Property) -> Conclusion? {
       let outlines = users.flatMap { analysis.outlines[$0.record.path] }
-      return outlines.first { $0.isWhole || $0.option.recipe.covers.contains(property.rawValue) }?
+      return outlines.first { $0.isWhole || $0.option.texts.covers.contains(property.rawValue) }?
         .conclusion
         ?? passed(property, by: item)
     }

@@ -98,7 +98,7 @@ struct Bench: ParsableCommand {
     if list { return Terminal.printText(chosen.listing(width: Terminal.width(default: 98))) }
     let settings = try settings()
     let spec = try system.map { try common.analyze($0, options: .init(seed: seed)) }
-      .map { EvidenceSource($0.stated) }
+      .map { EvidenceSource($0.presented) }
     var output = BenchOutput(earlier: try baseline.map { try BenchFile($0) })
     if let save { try Files.checkWritable(save) }
     var printer = BenchPrinter(format: format, earlier: output.earlier)
