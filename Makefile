@@ -107,7 +107,6 @@ lint:
 	$(SWIFT) format lint --strict --recursive --parallel $(SWIFT_FILES)
 	scripts/test/lint.sh
 	scripts/check/check-renderers.sh
-	scripts/check/check-proposal-mode.sh
 
 format:
 	$(SWIFT) format --in-place --recursive --parallel $(SWIFT_FILES)

@@ -1,5 +1,5 @@
-# The layouts that each product can have, for new stores and for the advice on existing ones. decisions/ says which kind
-# of store suits which data. products/ has each product's guarantees, from which a layout's data loss and failover time follow.
+# The layouts that each product can have, for new stores and for the advice on existing ones.
+# products/ has each product's guarantees, from which a layout's data loss and failover time follow.
 #
 # A store without a product has the figures of its kind, and a `custom` one the write rate of `engine`, the highest.
 # Every number in this file is a planning figure: a conservative point at which to prefer the next design, not a product
@@ -14,6 +14,11 @@ products_for:
   object-store: [objects]
   queue: [queue, log]
 
+# A store with one of these findings needs another product, so the report describes a migration.
+replace_for:
+  [store-cannot-hold-records, guard-not-offered, load-far-above-capacity, product-of-another-cloud,
+   self-hosted-product-where-managed-only]
+
 # A store with one of these findings gets the simplest layout of its product that meets its requirements.
 layout_for:
   [single-node-must-survive, single-node-under-an-availability-target, one-copy-of-each-item, kept-in-one-zone,
@@ -27,47 +32,34 @@ layout_for:
    failure-not-survived, data-loss-not-met, recovery-time-not-met, too-few-spare-nodes]
 
 # regions       The fewest regions that the layout needs.
-# failover      Time to recover from the loss of a region. If omitted, the layout does not survive it.
-# or            Other layouts in which a product implements an approach that has this one.
 # has           local-reads, local-writes: a region serves them alone. remote-commit: a commit waits for another region.
 #               merges: regions write the same item. homed: each item has one region. separate: one store per region.
 layouts:
-  single-node: {say: on one node, regions: 1, or: [one-region]}
+  single-node: {say: on one node, regions: 1}
   one-region: {say: in one region, regions: 1}
-  remote-replicas: {say: with asynchronous remote replicas, regions: 2, failover: 900, has: [local-reads]}
+  remote-replicas: {say: with asynchronous remote replicas, regions: 2, has: [local-reads]}
   remote-standby:
-    {say: with a synchronous remote standby, regions: 2, failover: 900, has: [local-reads, remote-commit], or: [quorum]}
-  quorum: {say: with a quorum across regions, regions: 3, failover: 15, has: [local-reads, remote-commit]}
+    {say: with a synchronous remote standby, regions: 2, has: [local-reads, remote-commit]}
+  quorum: {say: with a quorum across regions, regions: 3, has: [local-reads, remote-commit]}
   homed-quorum:
-    {say: with a home region for each row, regions: 3, failover: 15, has: [local-reads, local-writes, remote-commit, homed]}
+    {say: with a home region for each row, regions: 3, has: [local-reads, local-writes, remote-commit, homed]}
   every-region:
-    {say: accepting writes in every region, regions: 2, failover: 0, has: [local-reads, local-writes, merges], or: [independent]}
-  independent: {say: deployed separately in each region, regions: 2, failover: 0, has: [local-reads, local-writes, separate]}
+    {say: accepting writes in every region, regions: 2, has: [local-reads, local-writes, merges]}
+  independent: {say: deployed separately in each region, regions: 2, has: [local-reads, local-writes, separate]}
   home-regions:
     {say: deployed separately in each home region, regions: 2, has: [local-reads, local-writes, separate, homed]}
-  validators: {say: with Byzantine fault-tolerant consensus, regions: 1, failover: 10, has: [local-reads, remote-commit]}
+  validators: {say: with Byzantine fault-tolerant consensus, regions: 1, has: [local-reads, remote-commit]}
 
-# name      The name of a new store.
-# say       What such a store is without a product.
-# kind      The `product` of such a store without a vendor. If omitted, its replication option decides.
-# replication  The option of the topic `replication` that this kind always uses. If omitted, the topic decides.
-# offers    What data and queries can need. A product offers its own list and that of its archetype.
-#           transactions: atomic writes to any items. invariants: conditional writes or constraints. total-order: one
-#           order of all writes. indexes: secondary indexes. aggregates: GROUP BY on the server. search, vector, location,
-#           rank: an index that serves such queries within a request. change-stream: a feed of committed changes.
+# kind      The `product` of such a store without a vendor.
 # envelope  Limits of the whole store. `shard` is the load of one shard or node, and `key_writes` that of one key.
 #           `rows_written` is the limit for batches; without it, each row of a batch counts against `writes`.
 # covers    Further products with the same capacity, for checking existing stores.
-# products  In order of preference. A product appears again if another configuration offers something else.
+# products  In order of preference. A product appears again for another configuration.
 #   store, layouts  `store` goes into the spec, along with the entry of `layouts` that is in use.
 #   called, sources The vendor's name for each layout, and its documentation.
 #   platform        The cloud whose service this is. It replaces the other entries of the product there.
 #   skill           The engine that the product runs.
 #   copies          The nodes in the primary's region, if they are not three.
-#   most_readers    The read replicas that the product allows.
-#   stale           The per-request settings of a local read.
-#   available       The settings with which any one replica serves a request.
-#   backups         Keys that override the default backups.
 #   is              serverless: no nodes to place. ring: the nodes share the data without shards. witness: a quorum
 #                   has data in two regions and a witness in a third. self-hosted: this configuration is not available as a service.
 #                   rented: it is available only as a service.
@@ -77,19 +69,13 @@ layouts:
 #                   keyed by layout, `all` or `sharded`. `part` is a product that becomes a store of role coordination.
 #                   `nodes` counts for each region, or for all regions together if commits wait for another region. It
 #                   is 0 for a part that runs on existing nodes.
-#   terms           The product's own answers, keyed like `notes`. session: how a client reads its own writes at a replica.
-#                   lag: how far a remote replica is behind. failover_seconds: the time of a manual regional failover.
-#                   detection: who notices a failed node. agreement: what orders the writes. shard: its name for a unit
-#                   of capacity. `writes: everywhere`: every region takes writes. `locks: none`: it takes no row locks.
+#   terms           The product's own answers, keyed like `notes`. shard: its name for a unit of capacity.
+#                   `writes: everywhere`: every region takes writes. `locks: none`: it takes no row locks.
 #                   upgrade: what else the owner of an existing store must know. copies, acknowledgments: the
-#                   settings that grow with `tolerate_faults`. not_for_caches: a setting that a cache leaves at its default.
-#                   current_reads: the setting with which a read is linearizable.
+#                   settings that grow with `tolerate_faults`.
 # upgrades  Like `products`, but only for existing stores, for which they take precedence.
-# Every product with `one-region` can also be deployed once in each home region.
 archetypes:
   sql:
-    name: db
-    offers: [transactions, invariants, total-order, indexes, aggregates]
     envelope:
       {writes: 10k, fresh_reads: 40k, size: 10TB, scanned_size: 1TB, searches: 300, searched_size: 200GB, rows_read: 10000k,
        rows_written: 100k}
@@ -99,46 +85,36 @@ archetypes:
       - product: rds
         title: Amazon RDS for PostgreSQL
         skill: postgresql
-        offers: &postgresql [search, vector, location, change-stream]
         copies: 2
-        most_readers: 15
         store: {settings: {engine: postgres}}
         layouts: &rds-layouts
           single-node: {}
           one-region: &multi-az {settings: {multi_az: true}}
           remote-replicas: *multi-az
-        terms: &position
-          all: {session: "Return the log position of each write to its client, which sends it with the next read. If the replica has not reached that position, read from the primary."}
         called: &rds {one-region: a Multi-AZ deployment, remote-replicas: a Multi-AZ deployment with a cross-Region read replica}
         sources: &rds-guide [{cite: rds-instance}, {cite: rds-cross-region}]
         notes: &standby
           one-region: [The standby serves no reads.]
           remote-replicas: ["The standby serves no reads, and a remote replica is never promoted automatically."]
-      - {product: rds, title: Amazon RDS for MySQL, skill: mysql, offers: &mysql [search, location, change-stream], copies: 2,
-         most_readers: 15, store: {settings: {engine: mysql}}, layouts: *rds-layouts, notes: *standby, terms: *position,
+      - {product: rds, title: Amazon RDS for MySQL, skill: mysql, copies: 2, store: {settings: {engine: mysql}}, layouts: *rds-layouts, notes: *standby,
          called: *rds, sources: *rds-guide}
       - product: aurora
         title: Amazon Aurora PostgreSQL
         skill: postgresql
-        offers: *postgresql
         copies: 2
-        most_readers: 14 # The failover target is the fifteenth reader.
         store: {settings: {engine: postgresql}}
-        stale: {endpoint: reader}
         layouts: &primary {one-region: {}, remote-replicas: {}}
         called: &aurora {one-region: a cluster with an Aurora Replica, remote-replicas: an Aurora global database}
         sources: [{cite: aurora-ha}]
         notes: &global
           remote-replicas: ["Create a global database. After a region outage, start its failover yourself."]
-      - {product: aurora, title: Amazon Aurora MySQL, skill: mysql, offers: *mysql, copies: 2, most_readers: 14,
-         store: {settings: {engine: mysql}}, stale: {endpoint: reader}, layouts: *primary, notes: *global,
+      - {product: aurora, title: Amazon Aurora MySQL, skill: mysql, copies: 2,
+         store: {settings: {engine: mysql}}, layouts: *primary, notes: *global,
          called: *aurora, sources: [{cite: aurora-ha}]}
       - product: cloud-sql
         title: Cloud SQL for PostgreSQL
         skill: postgresql
-        offers: *postgresql
         copies: 2
-        most_readers: 10
         store: {settings: {engine: postgres}}
         layouts: &cloud-sql
           single-node: {}
@@ -147,31 +123,24 @@ archetypes:
         called: &cloud-sql-names {one-region: a regional instance, remote-replicas: a regional instance with a cross-region replica}
         sources: &cloud-sql-guide [{cite: cloudsql-ha}, {cite: cloudsql-replica}]
         notes: *standby
-        terms: *position
-      - {product: cloud-sql, title: Cloud SQL for MySQL, skill: mysql, offers: *mysql, copies: 2, most_readers: 10,
-         store: {settings: {engine: mysql}}, layouts: *cloud-sql, notes: *standby, terms: *position,
+      - {product: cloud-sql, title: Cloud SQL for MySQL, skill: mysql, copies: 2,
+         store: {settings: {engine: mysql}}, layouts: *cloud-sql, notes: *standby,
          called: *cloud-sql-names, sources: *cloud-sql-guide}
       - product: azure-postgresql
         skill: postgresql
-        offers: *postgresql
         copies: 2
-        most_readers: 5
         layouts: &azure
           single-node: {}
           one-region: &zone-redundant {settings: {high_availability: ZoneRedundant}}
           remote-replicas: *zone-redundant
         notes: *standby
-        terms: &minutes {all: {lag: often several minutes}}
         called: {remote-replicas: a server with a cross-region read replica}
         sources: [{cite: azure-postgresql-geo}]
-      - {product: azure-mysql, skill: mysql, offers: *mysql, copies: 2, most_readers: 10, layouts: *azure, notes: *standby,
-         terms: *minutes,
+      - {product: azure-mysql, skill: mysql, copies: 2, layouts: *azure, notes: *standby,
          called: {remote-replicas: a server with a cross-region read replica}, sources: [{cite: azure-mysql-continuity}]}
       - product: azure-sql
         skill: sqlserver
         is: [serverless]
-        offers: &sqlserver [search, location, change-stream]
-        most_readers: 4
         store: {settings: {zone_redundant: true}}
         layouts: *primary
         notes:
@@ -179,19 +148,15 @@ archetypes:
           remote-replicas: ["Put the geo-replica in a failover group. After a region outage, start its failover yourself."]
         called: {remote-replicas: a failover group}
         sources: [{cite: azure-sql-failover-groups}]
-      - {product: postgresql, offers: *postgresql, layouts: {single-node: {}}}
+      - {product: postgresql, layouts: {single-node: {}}}
       - product: patroni
         skill: postgresql
-        offers: *postgresql
         store: &strict {settings: {synchronous_mode: "on", synchronous_mode_strict: true, watchdog.mode: required, primary_start_timeout: 10}}
         layouts: {one-region: {}, remote-replicas: {settings: {standby_cluster: true}}}
         called: {one-region: a Patroni cluster in synchronous mode, remote-replicas: a Patroni cluster with a standby cluster}
         sources: [{cite: patroni-rep}, {cite: patroni-standby}]
         terms:
           remote-replicas: {upgrade: "Give the standby cluster its own etcd and different member names. Set `bootstrap.dcs.standby_cluster` only there, with the primary cluster's nodes as its `host`."}
-          all:
-            detection: the expiry of Patroni's leader lease
-            agreement: has one primary that orders the writes. It holds a lease in etcd, and a watchdog fences it if the lease expires
         needs: &patroni
           all:
             - &etcd {part: etcd, title: etcd for the leader lock, nodes: 3}
@@ -203,8 +168,6 @@ archetypes:
             - Promote it by hand, and only after the first region is fenced.
       - product: postgresql
         is: [self-hosted]
-        offers: *postgresql
-        most_readers: 0 # A further local standby could complete the quorum without the other region.
         store:
           settings: {synchronous_standby_names: "ANY 2 (*)"}
           failover: &operated {mode: automatic, region_mode: manual, fencing: stonith, cross_region: true}
@@ -218,8 +181,6 @@ archetypes:
             - Promote only the standby that has received the most WAL.
             - After either region is lost, lower `ANY 2` to `ANY 1`, because one standby is left and commits block.
       - product: mysql
-        offers: *mysql
-        most_readers: 6 # A group has at most nine members.
         layouts:
           single-node: {}
           one-region: &group
@@ -230,18 +191,14 @@ archetypes:
         called: {one-region: an InnoDB Cluster}
         sources: [{cite: mysql-innodb-cluster}, {cite: mysql-gr}]
         needs: {one-region: [{title: MySQL Router beside each application instance, nodes: 0}]}
-      - {product: rds, title: Amazon RDS for MariaDB, skill: mariadb, is: [on-request], offers: *mysql, copies: 2,
-         most_readers: 15, store: {settings: {engine: mariadb}}, layouts: *rds-layouts, notes: *standby, called: *rds, sources: *rds-guide}
-      - {product: rds-postgresql-cluster, skill: postgresql, is: [on-request], offers: *postgresql, most_readers: 0,
-         stale: {endpoint: reader}, layouts: {one-region: {}}}
-      - {product: rds-sqlserver, skill: sqlserver, is: [on-request], offers: *sqlserver, copies: 2, most_readers: 5,
+      - {product: rds, title: Amazon RDS for MariaDB, skill: mariadb, is: [on-request], copies: 2, store: {settings: {engine: mariadb}}, layouts: *rds-layouts, notes: *standby, called: *rds, sources: *rds-guide}
+      - {product: rds-postgresql-cluster, skill: postgresql, is: [on-request], layouts: {one-region: {}}}
+      - {product: rds-sqlserver, skill: sqlserver, is: [on-request], copies: 2,
          layouts: {single-node: {}, one-region: *multi-az}, notes: {one-region: [The standby serves no reads.]}}
       - product: alloydb
         skill: postgresql
         is: [on-request]
-        offers: *postgresql
         copies: 2
-        most_readers: 20
         store: *regional
         layouts: *primary
         notes:
@@ -249,26 +206,22 @@ archetypes:
           remote-replicas: ["Create a secondary cluster. After a region outage, promote it yourself."]
         called: {remote-replicas: a cluster with a secondary cluster in another region}
         sources: [{cite: alloydb-cross-region}]
-      - {product: neon, skill: postgresql, is: [on-request, serverless], offers: *postgresql, layouts: {one-region: {}}}
+      - {product: neon, skill: postgresql, is: [on-request, serverless], layouts: {one-region: {}}}
       - product: supabase
         skill: postgresql
         is: [on-request]
-        offers: *postgresql
         layouts: {single-node: {}}
         notes: {all: [Enable the point-in-time recovery add-on.]}
       - product: cloudnativepg
         skill: postgresql
         is: [on-request]
-        offers: *postgresql
         store: {settings: {synchronous.number: 1, synchronous.dataDurability: required}}
         layouts: {one-region: {}}
         needs: {all: [{title: A Kubernetes cluster with the CloudNativePG operator, nodes: 0}]}
         notes: {all: ["Enable quorum-based failover, so that the promoted standby has every acknowledged commit."]}
       - product: sqlserver
         is: [on-request]
-        offers: *sqlserver
         copies: 3
-        most_readers: 2 # An availability group has at most eight secondaries.
         layouts:
           single-node: {}
           one-region:
@@ -290,7 +243,6 @@ archetypes:
         sources: [{cite: mssql-ag}]
       - product: mariadb
         is: [on-request]
-        offers: *mysql
         store: {settings: {log_bin: "ON", sync_binlog: 1, binlog_format: ROW}}
         layouts:
           single-node: {}
@@ -301,21 +253,18 @@ archetypes:
       - product: galera
         skill: mysql
         is: [on-request]
-        offers: *mysql
         store: {settings: {wsrep_sync_wait: 1}}
         layouts: {one-region: {}}
         needs: {all: [{title: "A proxy, such as ProxySQL", nodes: 2}]}
         notes: {all: ["Send all writes to one node, because row locks do not reach the others."]}
       - product: oracle
         is: [on-request]
-        offers: [search, location]
         layouts:
           single-node: {}
           one-region: {settings: {protection_mode: MaxProtection, LogXptMode: SYNC}, failover: *automatic}
         needs: {one-region: [{title: A Data Guard observer for fast-start failover, nodes: 1}]}
-      - {product: cloudflare-d1, is: [on-request, serverless], offers: [search], layouts: {one-region: {}}}
-      - {product: sqlite, is: [on-request], offers: [search], most_readers: 0, store: {settings: {journal_mode: WAL}},
-         backups: &snapshots {point_in_time: false}, layouts: {single-node: {}},
+      - {product: cloudflare-d1, is: [on-request, serverless], layouts: {one-region: {}}}
+      - {product: sqlite, is: [on-request], store: {settings: {journal_mode: WAL}}, layouts: {single-node: {}},
          notes: {all: [Run the application on the database's host.]}}
     upgrades:
       - product: postgresql
@@ -359,23 +308,18 @@ archetypes:
         sources: [{cite: mysql-innodb-cluster}, {cite: mysql-clusterset}]
         terms: {remote-replicas: {upgrade: "Create the ClusterSet with MySQL Shell, on MySQL 8.0.27 or later. Then bootstrap each MySQL Router again."}}
   unsharded:
-    name: db
-    offers: [transactions, invariants, indexes, aggregates]
     envelope: {writes: 10k, fresh_reads: 40k, size: 10TB}
     shard: {reads: 20k}
     key_writes: 500
     products:
-      - {product: documentdb, is: [on-request], offers: [search, vector, location, change-stream], copies: 2, most_readers: 14,
-         stale: {readPreference: secondaryPreferred}, layouts: *primary,
+      - {product: documentdb, is: [on-request], copies: 2, layouts: *primary,
          notes: {remote-replicas: ["Create a global cluster. After a region outage, start its failover yourself."]},
          called: {remote-replicas: a global cluster}, sources: [{cite: documentdb-global}]}
-      - {product: neo4j, is: [on-request], offers: [search, vector, location], store: {settings: {bookmarks: true}},
+      - {product: neo4j, is: [on-request], store: {settings: {bookmarks: true}},
          layouts: {single-node: {}, one-region: {}}, notes: {one-region: [License the Enterprise edition for clustering.]}}
-      - {product: datomic, is: [on-request], offers: [total-order, change-stream], copies: 2, layouts: {one-region: {}},
+      - {product: datomic, is: [on-request], copies: 2, layouts: {one-region: {}},
          needs: {all: [{title: "A replicated storage service, such as PostgreSQL or Cassandra", nodes: 3}]}}
   sharded-sql:
-    name: db
-    offers: [transactions, invariants, indexes, aggregates, change-stream]
     envelope: &searches {searches: 300, searched_size: 200GB}
     shard: {writes: 5k, reads: 20k, size: 2TB, rows_read: 5000k}
     key_writes: 500
@@ -394,26 +338,20 @@ archetypes:
           sharded: &one-shard ["Keep each transaction within one shard, because transactions across shards are not isolated."]
       - product: citus
         skill: postgresql
-        offers: [search, vector, location]
         store: {settings: {synchronous_standby_names: "ANY 1 (*)"}, failover: *automatic}
         layouts: {one-region: {}}
         needs: {all: [*etcd, {title: A coordinator with two standbys, nodes: 3}]}
         notes: {all: [Run the coordinator and each group of workers under Patroni.], sharded: *one-shard}
-      - {product: planetscale, skill: mysql, is: [on-request], backups: {every: 12h, point_in_time: false},
+      - {product: planetscale, skill: mysql, is: [on-request],
          layouts: {one-region: {}}, notes: {sharded: *one-shard}}
   distributed-sql:
-    name: db
-    offers: [transactions, invariants, indexes, aggregates]
     envelope: {writes: 500k, size: 500TB, scanned_size: 1TB, searches: 300, searched_size: 200GB}
     shard: {writes: 3500, reads: 20k, size: 4TB, rows_read: 2000k}
     key_writes: 200
-    stale_by: 5
     products:
       - product: spanner
         is: [serverless, witness]
-        offers: [total-order, search, vector, change-stream]
         shard: {writes: 3500, reads: 20k, size: 10TB}
-        stale: {max_staleness: 5s}
         layouts: {one-region: {}, quorum: {}}
         called: {one-region: a regional instance, quorum: a multi-region instance}
         sources: [{cite: spanner-regions}, {cite: spanner-configs}, {cite: spanner-move}]
@@ -421,8 +359,6 @@ archetypes:
           quorum: {upgrade: "Upgrade to the Enterprise Plus edition, and run `gcloud spanner instances move INSTANCE --target-config=CONFIG`. An instance with backups cannot move, so first copy them to another instance and delete the originals."}
           all:
             shard: node
-            session: After a client has written, use a strong read, which is current in every region.
-            agreement: orders its writes by Paxos and TrueTime
         notes:
           quorum:
             - Use the Enterprise Plus edition, and the predefined configuration that has these regions.
@@ -430,11 +366,8 @@ archetypes:
       - product: cockroachdb
         is: [three-per-region]
         terms:
-          all: {agreement: orders its writes by Raft and a hybrid logical clock}
           one-region: {copies: num_replicas}
           quorum: {upgrade: "First start each node with `--locality=region=REGION,zone=ZONE`, and run `ALTER DATABASE` with `SET PRIMARY REGION` and `ADD REGION`. A manual zone configuration blocks this until you run `CONFIGURE ZONE DISCARD`."}
-        offers: [total-order, search, vector, location, change-stream]
-        stale: {default_transaction_use_follower_reads: "on"}
         layouts:
           one-region: {}
           quorum: {settings: {survival_goal: region}}
@@ -445,28 +378,23 @@ archetypes:
         notes: {quorum: [Make the writing region the `PRIMARY REGION`.]}
       - product: aurora-dsql
         is: [serverless, witness]
-        backups: *snapshots
         layouts: {one-region: {}, quorum: {}}
         notes:
           all:
             - It detects conflicts at commit instead of locking, so retry a transaction that fails there, and change at most 3,000 rows in one.
             - Each backup is a full copy, and the price covers only one.
           quorum: ["Each of the two regions has its own endpoint for reads and writes, and the witness has none."]
-        terms: {all: {locks: none, writes: everywhere, agreement: orders its commits in a journal that a quorum stores}}
+        terms: {all: {locks: none, writes: everywhere}}
         called: {quorum: a multi-Region cluster}
         sources: [{cite: dsql-resilience}]
       - product: yugabytedb
-        offers: [total-order, search, vector, change-stream]
         store: {settings: {ysql_default_transaction_isolation: serializable, durable_wal_write: true}}
-        stale: {yb_read_from_followers: "on", yb_follower_read_staleness_ms: 5000}
         notes: {quorum: ["Make the writing region the preferred one. Follower reads need read-only transactions."]}
         layouts: {one-region: {}, quorum: {settings: {replication_factor: 5}}}
         needs: {one-region: [{title: YB-Master servers, nodes: 3}], quorum: [{title: YB-Master servers, nodes: 5}]}
         called: {quorum: a synchronous multi-region universe in three or more regions}
         sources: [{cite: yb-multi-region}]
       - product: tidb
-        offers: [total-order, change-stream]
-        stale: {tidb_read_staleness: -5}
         notes:
           quorum:
             - Label the nodes by zone and region, and pin the leaders to the writing region with placement rules.
@@ -477,19 +405,14 @@ archetypes:
           quorum: [{title: Placement Driver servers, nodes: 5}, {title: TiDB SQL servers, nodes: 4}]
         called: {quorum: a cluster with five replicas in three regions}
         sources: [{cite: tidb-dr}]
-      - {product: voltdb, is: [on-request], offers: [total-order], shard: {writes: 50k, reads: 50k, size: 100GB},
-         store: {settings: {kfactor: 2, commandlog: sync}}, backups: *snapshots, layouts: {one-region: {}}}
+      - {product: voltdb, is: [on-request], shard: {writes: 50k, reads: 50k, size: 100GB},
+         store: {settings: {kfactor: 2, commandlog: sync}}, layouts: {one-region: {}}}
   documents:
-    name: documents
-    offers: [invariants, indexes]
     envelope: *searches
     shard: {writes: 10k, reads: 20k, size: 2TB, rows_read: 2000k}
     products:
       - product: mongodb
-        offers: [transactions, aggregates, search, location, change-stream]
         store: {settings: {w: majority, readConcern: majority, causal_consistency: true}}
-        stale: {readPreference: nearest}
-        terms: {all: {session: "Read in a causally consistent session, and pass its cluster time between requests."}}
         notes: {quorum: ["Give the members in the writing region the highest `priority`. `maxStalenessSeconds` cannot be below 90."]}
         layouts: {one-region: {}, quorum: {}}
         called: {one-region: a replica set, quorum: a replica set with members in three regions}
@@ -497,7 +420,6 @@ archetypes:
         needs: {sharded: [{title: A config server replica set, nodes: 3}, {title: mongos routers, nodes: 2}]}
       - product: firestore
         is: [serverless, witness]
-        offers: [transactions, vector, change-stream]
         layouts: {one-region: {}, quorum: {}}
         notes:
           all: ["Enable point-in-time recovery, and use random document IDs."]
@@ -509,13 +431,11 @@ archetypes:
         sources: [{cite: fs-loc}]
       - product: couchbase
         is: [on-request, ring]
-        offers: [aggregates, search, vector, location, change-stream]
         shard: {writes: 50k, size: 2TB}
-        backups: *snapshots
         store: {settings: {durability: persistToMajority, replicas: 2}}
         layouts: {one-region: {}}
         notes: {all: [Make each zone a server group.]}
-      - {product: couchdb, is: [on-request, ring], offers: [aggregates, change-stream], backups: *snapshots, layouts: {one-region: {}}, needs: *balancer}
+      - {product: couchdb, is: [on-request, ring], layouts: {one-region: {}}, needs: *balancer}
     upgrades:
       - product: mongodb
         is: [remote-learners]
@@ -524,15 +444,12 @@ archetypes:
         sources: [{cite: mongo-geo}, {cite: mongo-force}]
         terms: {all: {upgrade: "Give the remote members `votes: 0` and `priority: 0`. To fail over, run `rs.reconfig()` with `force: true` on one of them, listing only the survivors, each with a vote and a priority."}}
   key-value:
-    name: table
     shard: {writes: 10k, reads: 20k, size: 2TB}
     key_writes: 1k
     products:
       - product: dynamodb
         is: [serverless]
-        offers: [transactions, invariants, indexes, change-stream]
         store: &consistent-read {settings: {ConsistentRead: true}}
-        stale: &eventual-read {ConsistentRead: false}
         layouts:
           one-region: {settings: {global_tables: none}}
           remote-replicas: {settings: {global_tables: MREC, write_regions: one}}
@@ -545,9 +462,7 @@ archetypes:
             - After a region outage, change that policy and the routing. Its last writes arrive when it returns, and the later write to an item wins.
       - product: dynamodb
         is: [serverless]
-        offers: [invariants, indexes, change-stream]
         store: *consistent-read
-        stale: *eventual-read
         layouts: {quorum: {settings: {global_tables: MRSC}}}
         notes: {all: ["Use conditional writes in place of transactions, and retry writes that conflict across regions. There is no TTL.", *index-lag]}
         called: {quorum: a global table with multi-Region strong consistency (MRSC)}
@@ -555,30 +470,24 @@ archetypes:
         terms:
           all:
             writes: everywhere
-            agreement: orders the writes to each item in a journal that spans the regions
             upgrade: Such a table must start empty, in Regions that support it, so copy the data into a new one. It has no transactions, TTL or local secondary indexes.
-      - {product: dynamodb, is: [serverless], offers: [indexes, change-stream], store: *consistent-read,
+      - {product: dynamodb, is: [serverless], store: *consistent-read,
          layouts: {every-region: {settings: {global_tables: MREC}}}, called: {every-region: a global table}, sources: [{cite: ddb-gt}],
          notes: {all: [A consistent read sees only the writes that have reached its own region., *index-lag]}}
       - product: bigtable
-        offers: [change-stream]
         copies: 2
-        backups: *snapshots
         store: {settings: {routing_policy: multi_cluster_routing_use_any, row_affinity: true}}
         layouts: {one-region: {}, every-region: {}}
         called: {every-region: an instance with a cluster in another region}
         sources: [{cite: bt-repl}, {cite: bt-failover}]
       - product: bigtable
         title: Google Cloud Bigtable with single-cluster routing
-        offers: [invariants, change-stream]
         copies: 2
-        backups: *snapshots
         store: {settings: {routing_policy: single_cluster_routing, allow_transactional_writes: true}}
         layouts: {one-region: {}}
         notes: {all: ["Route all writes to one cluster. If its zone fails, switch the app profile to the other cluster, which lacks the latest writes."]}
       - product: cosmosdb
         is: [serverless]
-        offers: [invariants, indexes, aggregates, vector, location, change-stream]
         layouts:
           one-region: {settings: {consistency_level: Strong}}
           remote-replicas: {settings: {consistency_level: Session, session_token: true}}
@@ -589,19 +498,15 @@ archetypes:
           remote-replicas:
             - Use autoscale throughput, because a serverless account has one region.
             - After an outage, take the write region offline yourself; a service-managed failover can take an hour.
-        terms: {all: {lag: up to 15 min, session: Return the session token of each write to its client and send it with the next read.}}
         called: {remote-replicas: a multi-region account}
         sources: [{cite: cosmos-ha}]
       - product: cosmosdb
         is: [serverless]
-        offers: [indexes, aggregates, vector, location, change-stream]
         layouts: {every-region: {settings: {enableMultipleWriteLocations: true, session_token: true}}}
         notes: {all: ["Use autoscale throughput, because a serverless account has one region."]}
       - product: cassandra
         is: [ring]
-        offers: [indexes]
         store: &local-quorum {settings: {replication_factor: 3, write_consistency: LOCAL_QUORUM, read_consistency: LOCAL_QUORUM}}
-        available: &one-replica {write_consistency: ONE, read_consistency: ONE}
         layouts: {one-region: {}, every-region: {}}
         called: {one-region: one datacenter with a rack in each zone, every-region: a cluster with a datacenter in each region}
         sources: [{cite: cass-dyn}]
@@ -610,46 +515,39 @@ archetypes:
         notes: &repair
           all: [&racks "Make each zone a rack, and repair every table within `gc_grace_seconds`."]
           every-region: ["Use `NetworkTopologyStrategy` with three replicas in each region, and synchronize the clients' clocks."]
-      - {product: scylladb, is: [ring], offers: [indexes, change-stream], store: *local-quorum, backups: *snapshots,
-         available: *one-replica, layouts: {one-region: {}, every-region: {}}, notes: *repair,
+      - {product: scylladb, is: [ring], store: *local-quorum, layouts: {one-region: {}, every-region: {}}, notes: *repair,
          called: {every-region: a cluster with a datacenter in each region}, sources: [{cite: scylla-fault-tolerance}]}
       - product: cassandra
         title: Apache Cassandra with lightweight transactions
         is: [on-request, ring]
-        offers: [invariants, indexes]
         store: {settings: {replication_factor: 3, write_consistency: QUORUM, read_consistency: SERIAL, serial_consistency: SERIAL}}
         layouts: {one-region: {}}
         notes: {all: [*racks]}
       - product: foundationdb
         is: [on-request, ring]
-        offers: [transactions, invariants, total-order]
         copies: 6 # The transaction log needs two machines in each of two zones.
         shard: {writes: 20k, reads: 100k, size: 2TB}
         store: {settings: {redundancy_mode: three_data_hall}}
         layouts: {one-region: {}}
         needs: {all: [{title: coordinators in every zone, nodes: 0}]}
         notes: {all: ["Make each zone a data hall, and keep each transaction under five seconds."]}
-      - {product: memorydb, is: [on-request], offers: [invariants, location], copies: 2, most_readers: 4,
-         shard: {writes: 50k, reads: 100k, size: 50GB}, backups: *snapshots, layouts: {one-region: {}}}
-      - {product: aerospike, is: [on-request, ring], offers: [invariants, indexes, location], shard: {writes: 100k, reads: 200k, size: 4TB},
-         store: {settings: {strong-consistency: true, replication-factor: 3, commit-to-device: true, readModeSC: linearize}},
-         backups: *snapshots, layouts: {one-region: {}}, notes: {all: [License the Enterprise edition for strong consistency.]}}
+      - {product: memorydb, is: [on-request], copies: 2,
+         shard: {writes: 50k, reads: 100k, size: 50GB}, layouts: {one-region: {}}}
+      - {product: aerospike, is: [on-request, ring], shard: {writes: 100k, reads: 200k, size: 4TB},
+         store: {settings: {strong-consistency: true, replication-factor: 3, commit-to-device: true, readModeSC: linearize}}, layouts: {one-region: {}}, notes: {all: [License the Enterprise edition for strong consistency.]}}
       - product: hbase
         is: [on-request, ring]
-        offers: [invariants]
         shard: {writes: 30k, reads: 30k, size: 10TB}
         store: {settings: {durability: FSYNC_WAL}}
-        backups: *snapshots
         layouts: {one-region: {}}
         needs:
           all:
             - {part: zookeeper, title: ZooKeeper, nodes: 3}
             - {title: HBase masters and HDFS NameNodes, nodes: 2}
             - {title: HDFS DataNodes and JournalNodes, nodes: 0}
-      - {product: riak, is: [on-request, ring], offers: [indexes], copies: 5, store: {settings: {allow_mult: true, pw: 2, pr: 2}},
-         backups: *snapshots, layouts: {one-region: {}}}
-      - {product: cloudflare-durable-objects, is: [on-request, serverless], offers: [invariants], layouts: {one-region: {}}}
-      - {product: cloudflare-kv, is: [on-request, serverless], backups: *snapshots, layouts: {one-region: {}}}
+      - {product: riak, is: [on-request, ring], copies: 5, store: {settings: {allow_mult: true, pw: 2, pr: 2}}, layouts: {one-region: {}}}
+      - {product: cloudflare-durable-objects, is: [on-request, serverless], layouts: {one-region: {}}}
+      - {product: cloudflare-kv, is: [on-request, serverless], layouts: {one-region: {}}}
     upgrades:
       - product: cassandra
         is: [ring, three-per-region]
@@ -658,10 +556,6 @@ archetypes:
         sources: [{cite: cass-dyn}]
         terms: *rebuild
   engine:
-    name: engine
-    say: a replicated state machine
-    replication: consensus
-    offers: [transactions, invariants, total-order]
     # Half of the 250,000 messages per second that Aeron Cluster sustained without application logic (aeron-benchmark).
     shard: {writes: 125k}
     # Only the live state is in memory. The log has to fit on one node's disks.
@@ -669,7 +563,6 @@ archetypes:
     key_writes: 125k
     products:
       - product: replicated-state-machine
-        offers: [change-stream]
         store: {latency: {flush: {p50: 0.1ms, p99: 0.5ms}}, failover: {mode: automatic, timeout: 1s, fencing: token}}
         copies: 3
         layouts: {one-region: {}, remote-replicas: {settings: {remote_replicas: learners}}}
@@ -677,48 +570,36 @@ archetypes:
           all: ["Keep the live state in memory, and the log on local NVMe disks."]
           remote-replicas: ["After a region outage, start a new cluster from the learner's snapshot and log."]
   coordination:
-    name: coordinator
-    say: a coordination store
     kind: key-value
-    replication: consensus
-    offers: [transactions, invariants, total-order]
     envelope: {writes: 2k, size: 8GB}
     products:
       - product: etcd
-        offers: [change-stream]
-        backups: *snapshots
-        stale: {serializable: true}
         layouts: {one-region: {}, quorum: {settings: {heartbeat-interval: 300, election-timeout: 3000}}}
         called: {one-region: a cluster with a majority quorum, quorum: a cluster with members in three regions}
         sources: [{cite: etcd-tune}]
         notes: {all: [Raise `quota-backend-bytes` if the data can exceed 2 GiB.]}
-      - {product: zookeeper, backups: *snapshots, layouts: {one-region: {}, quorum: {}}}
-      - {product: consul, is: [on-request], store: {settings: {consistency: consistent}}, backups: *snapshots, layouts: {one-region: {}}}
+      - {product: zookeeper, layouts: {one-region: {}, quorum: {}}}
+      - {product: consul, is: [on-request], store: {settings: {consistency: consistent}}, layouts: {one-region: {}}}
   memory:
-    name: memory
-    say: an in-memory store
     kind: cache
-    replication: async-standby
     envelope: {size: 5TB}
     shard: {writes: 50k, reads: 100k, size: 50GB}
     key_writes: 50k
     products:
       - product: redis
-        offers: &structures [invariants, location, rank]
-        least_shards: 3
         copies: 2
         store: &cluster {settings: {cluster-enabled: "yes", cluster-require-full-coverage: "no"}}
         layouts: &each-region {one-region: {}, independent: {}}
         called: &cluster-names {one-region: a cluster with a replica for each shard}
         notes: &primaries {all: ["Spread the primaries over three zones, because a failover needs a majority of them."]}
-      - {product: redis, title: Amazon ElastiCache for Redis OSS, platform: aws, is: [rented], offers: *structures, least_shards: 3, copies: 2,
+      - {product: redis, title: Amazon ElastiCache for Redis OSS, platform: aws, is: [rented], copies: 2,
          store: &elasticache {settings: {service: elasticache, cluster-enabled: "yes", MultiAZEnabled: true, maxmemory-policy: noeviction}},
-         layouts: *each-region, notes: *primaries, called: *cluster-names, terms: &eviction {all: {not_for_caches: maxmemory-policy}}}
-      - {product: valkey, title: Amazon ElastiCache for Valkey, platform: aws, is: [rented], offers: *structures, least_shards: 3, copies: 2,
-         store: *elasticache, layouts: *each-region, notes: *primaries, called: *cluster-names, terms: *eviction}
-      - {product: valkey, offers: *structures, least_shards: 3, copies: 2, store: *cluster, layouts: *each-region, notes: *primaries}
-      - {product: memcached, is: [on-request, ring], offers: [invariants], shard: {writes: 300k, reads: 300k, size: 200GB}, layouts: *each-region}
-      - {product: hazelcast, is: [on-request, ring], offers: [invariants, indexes, aggregates],
+         layouts: *each-region, notes: *primaries, called: *cluster-names}
+      - {product: valkey, title: Amazon ElastiCache for Valkey, platform: aws, is: [rented], copies: 2,
+         store: *elasticache, layouts: *each-region, notes: *primaries, called: *cluster-names}
+      - {product: valkey, copies: 2, store: *cluster, layouts: *each-region, notes: *primaries}
+      - {product: memcached, is: [on-request, ring], shard: {writes: 300k, reads: 300k, size: 200GB}, layouts: *each-region}
+      - {product: hazelcast, is: [on-request, ring],
          store: {settings: {split-brain-protection.enabled: true}}, layouts: *each-region}
     upgrades:
       - &with-sentinel
@@ -754,10 +635,7 @@ archetypes:
         sources: [{cite: elasticache-durability-change}]
         terms: {all: {upgrade: "This needs Valkey 9.0 or later and TLS, and replaces the cluster's nodes."}}
   cdn:
-    name: cdn
-    replication: async-standby
     role: cache
-    offers: [blob]
     products:
       - product: cdn
         title: a CDN
@@ -766,55 +644,40 @@ archetypes:
         layouts: {independent: {}}
         notes: {all: ["Give changed content a new URL, and allow only the CDN to read the origin."]}
   columns:
-    name: warehouse
-    say: a column store
     kind: column-store
-    replication: sync-standbys
-    offers: [aggregates]
     shard: {writes: 200k, size: 20TB}
     products:
       - {product: bigquery, is: [serverless], layouts: {one-region: {}}}
       - {product: clickhouse, title: ClickHouse Cloud, is: [rented],
-         store: {settings: {engine: SharedMergeTree, select_sequential_consistency: 1}}, backups: *snapshots, layouts: *each-region}
+         store: {settings: {engine: SharedMergeTree, select_sequential_consistency: 1}}, layouts: *each-region}
       # Every insert into a replicated table needs a Keeper majority, so one cluster cannot take writes in isolated regions.
       - product: clickhouse
         is: [self-hosted]
         store: {settings: {insert_quorum: 2, insert_quorum_parallel: 0, select_sequential_consistency: 1, distributed_foreground_insert: 1}}
-        backups: *snapshots
         layouts: *each-region
         needs: {all: [{part: clickhouse-keeper, title: ClickHouse Keeper, nodes: 3}]}
         notes: {independent: ["Query the regions' clusters through a distributed table, and merge the results."]}
-      - {product: snowflake, is: [on-request, serverless], offers: [transactions, change-stream], layouts: {one-region: {}}}
+      - {product: snowflake, is: [on-request, serverless], layouts: {one-region: {}}}
   search:
-    name: index
-    say: a search index
     kind: key-value
-    replication: async-standby
     role: search-index
     # One node holds several index shards, each of at most 50 GB.
     shard: {writes: 5k, size: 500GB, searches: 2k}
     products:
       - product: opensearch
-        offers: &lucene [search, vector, location, indexes, aggregates]
         store: &three-zones {settings: {index.number_of_replicas: 2}}
-        backups: *snapshots
         layouts: *each-region
         needs: &managers {sharded: [{title: dedicated cluster manager nodes, nodes: 3}]}
-      - {product: elasticsearch, offers: *lucene, store: *three-zones, backups: *snapshots, layouts: *each-region, needs: *managers}
-      - {product: pinecone, is: [on-request, serverless], offers: [vector], backups: *snapshots, layouts: *each-region}
-      - {product: qdrant, is: [on-request], offers: [vector, location], backups: *snapshots,
+      - {product: elasticsearch, store: *three-zones, layouts: *each-region, needs: *managers}
+      - {product: pinecone, is: [on-request, serverless], layouts: *each-region}
+      - {product: qdrant, is: [on-request],
          store: {settings: {replication_factor: 3, write_consistency_factor: 2}}, layouts: *each-region}
   objects:
-    name: files
-    say: an object store
     kind: object-store
-    replication: consensus
-    offers: [blob]
     role: blob
     products:
       - product: s3
         is: [serverless]
-        offers: [invariants]
         store: {settings: {versioning: enabled}}
         layouts: {one-region: {}, remote-replicas: {settings: {replication: CRR}}}
         notes:
@@ -827,7 +690,6 @@ archetypes:
         terms: {remote-replicas: {upgrade: "Copy the existing objects with S3 Batch Replication, because a replication rule covers only new ones."}}
       - product: gcs
         is: [serverless]
-        offers: [invariants]
         store: &versioned {settings: {versioning: true}}
         layouts: {one-region: {}, remote-replicas: {settings: {location_type: dual-region}}}
         notes: {remote-replicas: [Enable turbo replication if the RPO is less than 12 hours.]}
@@ -837,24 +699,20 @@ archetypes:
       - product: gcs
         title: Google Cloud Storage with a second bucket
         is: [serverless]
-        offers: [invariants]
         store: *versioned
         layouts: {remote-replicas: {}}
         notes: {all: ["Copy new objects and deletions to the second bucket with Storage Transfer Service, and fail over by switching buckets."]}
       - product: azure-blob
         is: [serverless]
-        offers: [invariants]
         layouts: {one-region: {settings: {redundancy: ZRS}}, remote-replicas: {settings: {redundancy: RA-GZRS}}}
         notes:
           all: [Enable blob versioning and soft delete.]
           remote-replicas: ["Start an account failover yourself. Afterward, the account is only locally redundant."]
-        terms: {all: {failover_seconds: 3600}}
         called: {remote-replicas: read-access geo-zone-redundant storage}
         sources: [{cite: azure-redundancy}]
       - product: azure-blob
         title: Azure Blob Storage with object replication
         is: [serverless]
-        offers: [invariants]
         layouts: {remote-replicas: {settings: {redundancy: ZRS, object_replication: true}}}
         notes:
           all:
@@ -865,45 +723,33 @@ archetypes:
         shard: {size: 100TB}
         store: *versioned
         layouts: {one-region: {}, remote-replicas: {settings: {multisite: true}}}
-        terms: {all: {agreement: "has one primary for each object, which its monitors choose by consensus"}}
         needs: {all: [{title: Ceph monitors and managers, nodes: 3}, {title: object gateways behind a load balancer, nodes: 2}]}
         notes:
           all: [Set the pools' CRUSH failure domain to the zone.]
           remote-replicas: ["Run a separate cluster in each region, as zones of one multisite zonegroup. Make the second one read-only until it becomes the master."]
         called: {remote-replicas: a multi-site configuration}
         sources: [{cite: ceph-multisite}]
-      - {product: minio, is: [on-request], offers: [invariants], copies: 6, store: *versioned, layouts: {one-region: {}},
+      - {product: minio, is: [on-request], copies: 6, store: *versioned, layouts: {one-region: {}},
          notes: {all: ["Plan to replace MinIO, because its open-source repository is no longer maintained."]}}
-      - {product: cloudflare-r2, is: [on-request, serverless], offers: [invariants], backups: *snapshots, layouts: {one-region: {}}}
+      - {product: cloudflare-r2, is: [on-request, serverless], layouts: {one-region: {}}}
   ledger:
-    name: ledger
-    replication: byzantine
-    offers: [byzantine, transactions, invariants, total-order, change-stream]
     envelope: {writes: 2k}
     products:
-      - {product: cometbft, store: {settings: {verified_reads: true}}, backups: *snapshots, layouts: {validators: {}},
-         called: {validators: a validator set with equal voting power}, stale: {ordered_reads: false}, sources: [{cite: comet}],
-         terms: {all: {current_reads: ordered_reads}},
+      - {product: cometbft, store: {settings: {verified_reads: true}}, layouts: {validators: {}},
+         called: {validators: a validator set with equal voting power}, sources: [{cite: comet}],
          needs: {all: [{title: An ABCI application beside each validator, nodes: 0}]}}
-      - {product: fabric, is: [self-hosted], store: {settings: {orderer: BFT}, failover: {mode: automatic, timeout: 60s}}, backups: *snapshots, layouts: {validators: {}},
+      - {product: fabric, is: [self-hosted], store: {settings: {orderer: BFT}, failover: {mode: automatic, timeout: 60s}}, layouts: {validators: {}},
          needs: {all: [{title: "endorsing peers, one for each organization", nodes: 4}]},
          notes: {all: [Use Fabric 3.0 or later for the BFT orderer.]}}
   device:
-    name: local-db
-    say: an embedded database
-    replication: sync-standbys
-    offers: [transactions, invariants, indexes]
     products:
-      - {product: sqlite, offers: [aggregates, search], store: {settings: {journal_mode: WAL}}, layouts: {independent: {}}}
-      - {product: patroni, skill: postgresql, offers: [aggregates, search], copies: 3,
+      - {product: sqlite, store: {settings: {journal_mode: WAL}}, layouts: {independent: {}}}
+      - {product: patroni, skill: postgresql, copies: 3,
          store: *strict, layouts: {independent: {}}, needs: *patroni,
          notes: {all: ["Each site needs all of this only to survive the loss of a machine. If a site may stop until its machine is replaced, remove `survive` from its operations, and run one node."]}}
       - {product: berkeleydb, is: [on-request], layouts: {independent: {}}}
   queue:
-    name: queue
-    say: a message queue
     kind: queue
-    replication: consensus
     role: broker
     envelope: {writes: 3k}
     products:
@@ -946,10 +792,7 @@ archetypes:
         notes: {all: [License Sidekiq Pro for `super_fetch`.]}
       - {product: bullmq, is: [on-request], store: {settings: {appendonly: "yes", sentinel: true}}, layouts: *each-region, needs: *sentinel}
   log:
-    name: bus
-    say: a partitioned log
     kind: queue
-    replication: consensus
     role: broker
     shard: {writes: 10k, write_bytes: 10MB}
     products:
@@ -966,7 +809,6 @@ archetypes:
          store: {settings: {sku: Dedicated, retentionTimeInHours: 168}}, layouts: *each-region,
          notes: {all: [Buy at least three capacity units for zone redundancy.]}}
       - product: kafka
-        least_shards: 12
         store: &committed {settings: {acks: all, enable.auto.commit: false}}
         layouts:
           one-region: &three-copies {settings: {replication.factor: 3, min.insync.replicas: 2}}
@@ -984,18 +826,16 @@ archetypes:
         title: Amazon MSK
         platform: aws
         is: [rented]
-        least_shards: 12
         store: &msk {settings: {service: msk, acks: all, enable.auto.commit: false, unclean.leader.election.enable: false}}
         layouts: {one-region: *three-copies, independent: *three-copies}
         called: {one-region: a cluster in three Availability Zones, independent: a separate cluster in each region}
         sources: [{cite: msk}, {cite: msk-subnets}]
         terms: {one-region: {upgrade: "A cluster keeps its subnets, so another zone needs a new cluster. Add replicas to existing topics with `kafka-reassign-partitions.sh`."}}
       - product: redpanda
-        least_shards: 12
         layouts:
           one-region: &three-replicas {settings: {replication.factor: 3}}
           independent: *three-replicas
-      - {product: confluent-cloud, skill: kafka, is: [on-request, serverless], least_shards: 12, shard: {writes: 10k, write_bytes: 5MB},
+      - {product: confluent-cloud, skill: kafka, is: [on-request, serverless], shard: {writes: 10k, write_bytes: 5MB},
          store: *committed, layouts: *each-region}
       - product: pulsar
         is: [on-request]

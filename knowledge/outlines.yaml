@@ -83,7 +83,6 @@
       summary: The operation records the attempt before the call, and never repeats a call whose outcome is unknown.
       table: true
       covers: *partial-work
-# The designer names this outline only to resolve a conflict between a slow or unreliable callee and an SLO.
 - topic: deferred-calls
   for: operation
   when: "'respond-pending' in operation.outline && size(operation.effect_calls) > 0"

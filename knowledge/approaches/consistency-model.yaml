@@ -64,6 +64,9 @@ options:
       Any replica can serve {operation.name}, even with stale data. {names(operation.stores)} may provide stronger
       guarantees, but do not rely on them.
     excluded:
+      - if: needs_order
+        why: "{operation.name} requires {operation.needs.ordering} order, which eventual consistency does not provide."
+        sources: [{cite: mad11}]
       - if: "!needed.all(m, implies('eventual', m))"
         why: >-
           {operation.name} needs {names(needed)} semantics. Eventual consistency guarantees only that replicas
@@ -97,6 +100,9 @@ options:
       {operation.name} can be served by any replica that has everything the client previously wrote or read. Other
       clients' changes may appear late.
     excluded:
+      - if: needs_order
+        why: "{operation.name} requires {operation.needs.ordering} order, which session guarantees do not provide."
+        sources: [{cite: mad11}]
       - if: "!needed.all(m, implies_all(['eventual', 'read-your-writes', 'monotonic-reads', 'monotonic-writes', 'writes-follow-reads'], m))"
         why: >-
           {operation.name} needs {names(needed)} semantics. Session guarantees cover only a single client's own reads
@@ -128,6 +134,9 @@ options:
       - if: size(session) > 0
         also: The replica must also have everything the client previously wrote or read.
     excluded:
+      - if: needs_order
+        why: "{operation.name} requires {operation.needs.ordering} order, which a staleness bound does not provide."
+        sources: [{cite: mad11}]
       - if: operation.is_write
         why: A staleness bound applies to reads, but {operation.name} writes data.
         sources: [{cite: terry13}]

@@ -76,7 +76,7 @@ pages:
     run:
       Every response waits for a second region: dsdesign simulate playground.yaml --operation everywhere --protocol raft
       No response waits for another region: dsdesign simulate playground.yaml --operation everywhere --protocol multi-leader
-    see: [cap-theorem, read-path, escrow]
+    see: [cap-theorem, escrow]
     sources: [{cite: abadi12}, {cite: bailis15}, {cite: ha20}]
 
   - id: consistency-models
@@ -260,7 +260,7 @@ pages:
     run:
       A follower read misses the preceding write: dsdesign simulate playground.yaml --replay stale-read:show-profile:1
       How often a leaderless read misses a recent write: dsdesign calc staleness -n 3 -r 1 -w 1 --fit lnkd-disk
-    see: [replication-lag, causal-consistency, read-path]
+    see: [replication-lag, causal-consistency]
     sources: [{cite: terry94}, {cite: hat}, {cite: cosmos}]
 
   - id: replication-lag
@@ -291,7 +291,7 @@ pages:
       PostgreSQL and MySQL read replicas have no staleness bound by default. Spanner and Azure Cosmos DB offer one.
     run:
       How long a write takes to become visible in a leaderless store: dsdesign calc staleness -n 3 -r 1 -w 1 --fit lnkd-disk --compare
-    see: [session-guarantees, primary-backup, read-path]
+    see: [session-guarantees, primary-backup]
     sources: [{cite: terry13}, {cite: pbs12}, {cite: spanner-tb}, {cite: cosmos}]
 
   - id: eventual-consistency

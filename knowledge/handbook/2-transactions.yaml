@@ -141,7 +141,7 @@ pages:
     used_by: DynamoDB's condition expressions, etcd's transactions, HTTP's `If-Match`, version columns in SQL.
     run:
       A lost update, and the conditional write that prevents it: dsdesign simulate playground.yaml --replay race:pay:1
-    see: [isolation-levels, concurrency-guard]
+    see: [isolation-levels]
     sources: [{cite: berenson95}, {cite: klep17, at: "ch. 7"}, {cite: pgdoc}]
 
   - id: distributed-transactions

@@ -148,7 +148,7 @@ pages:
     run:
       A node crashes, and there is no election: dsdesign simulate playground.yaml --operation near-3 --protocol leaderless-quorum --fault leader-crash
       Load and fault tolerance of a majority quorum: dsdesign calc quorum 'majority(a,b,c)'
-    see: [flexible-quorums, witness, voter-placement]
+    see: [flexible-quorums, witness]
     sources: [{cite: gifford79}, {cite: abd95}, {cite: dynamo07}, {cite: ddb22}]
 
   - id: sharding

@@ -194,7 +194,7 @@ pages:
     used_by: gRPC's deadlines, Cassandra's speculative retries.
     run:
       How long three attempts can take: dsdesign calc retries --attempts 3 --depth 2 --timeout 1s --base 100ms
-    see: [retries, circuit-breaker, slow-callee]
+    see: [retries, circuit-breaker]
     sources: [{cite: dean13}, {cite: sre16, at: "ch. 22"}, {cite: awsjit}]
 
   - id: circuit-breaker
@@ -224,7 +224,7 @@ pages:
     used_by: Resilience4j and Polly. Envoy limits connections and ejects failing hosts.
     run:
       Availability with three hard dependencies: dsdesign calc availability 'service&a&b&c' --each 99.9%
-    see: [overload, slow-callee, degradation]
+    see: [overload]
     sources: [{cite: rich18, at: "§3.2"}, {cite: sre16, at: "ch. 22"}]
 
   - id: overload
@@ -287,7 +287,7 @@ pages:
     used_by: Cloud providers' zones and regions. AWS describes cells as a way to build its own services.
     run:
       Three replicas that share a power supply: dsdesign calc availability 'a|b|c' --each 99.9% --shared power=99.99%:a,b,c
-    see: [failure-models, voter-placement, rollout]
+    see: [failure-models]
     sources: [{cite: awscell}, {cite: awsstatic}, {cite: sre16}]
 
   - id: rollouts-and-migrations

@@ -302,7 +302,7 @@ pages:
     used_by: Cloudflare D1's read replicas, with session bookmarks.
     run:
       Stale reads without a token: dsdesign calc staleness --follower-lag 200ms --write-rate 1/s
-    see: [session-guarantees, replication-lag, read-path/near-with-position]
+    see: [session-guarantees, replication-lag]
     sources: [{cite: terry94}, {cite: pg-funcs}, {cite: cloudflare-d1}]
 
   - id: cdn

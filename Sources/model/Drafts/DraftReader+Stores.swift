@@ -258,7 +258,7 @@ extension DraftReader {
       $0.value["store"] ?? $0.value["stores"] == nil
     }.map(\.key)
     let databases = soleHome.map { [$0] } ?? stores(.database)
-    // Ask nothing if the draft has no database, because the designer will propose one.
+    // Ask nothing if the draft has no database, because the advice covers that.
     guard !items.isEmpty, let usual = databases.first else { return nil }
     let operations = spec["operations"]?.entries ?? []
     let homes = items.map { item in

@@ -4,6 +4,8 @@ import YAMLDocument
 /// The building blocks of a design, from `knowledge/archetypes.yaml`.
 package struct ArchetypeCatalog: Sendable {
 
+  /// The rules whose findings call for another product, and so for a migration.
+  package internal(set) var replacementRules: [String] = []
   /// For the `product` of a store that the adviser writes, the archetypes to try, in order.
   package internal(set) var implementations: [String: [String]] = [:]
   /// The IDs of the rules whose findings can be fixed with another layout of the same product.
@@ -47,12 +49,7 @@ package struct StoreLayout: Sendable {
   /// A description of the layout, worded to follow a product name.
   package let phrase: String
   package let fewestRegions: Int
-  /// The time to recover from a region outage, or `nil` if the layout does not survive one.
-  package let failoverSeconds: Double?
   let properties: [Property]
-  /// The IDs of the layouts that can replace this one because they give at least the same
-  /// guarantees.
-  package let substitutes: [String]
 
   package var isSingleNode: Bool { id == "single-node" }
   /// Whether the nodes are validators that tolerate Byzantine faults.
@@ -64,7 +61,7 @@ package struct StoreLayout: Sendable {
 /// A kind of store, such as a SQL database or a queue, with conservative capacity estimates and the
 /// products that implement it.
 package struct Archetype: Sendable {
-  /// The archetypes that the designer treats specially, by their IDs.
+  /// The archetypes that the code treats specially, by their IDs.
   package enum Kind: String, Sendable {
     case sql, memory, objects, search, columns, log, queue, cdn, device, engine
     case shardedSQL = "sharded-sql"
@@ -115,16 +112,10 @@ package struct Archetype: Sendable {
     /// The vendor's name for each layout.
     let names: [String: String]
     package let sources: [Source]
-    package let offers: [String]
     package let copies: Int?
-    package let leastShards: Int
     package let shard: [LoadMeasure: Double]
     /// The spec keys to set on the store, in order, for each supported layout.
     package let layouts: [String: [YAMLValue.Entry]]
-    /// The per-request settings of a read from a replica.
-    package let staleSettings: [YAMLValue.Entry]
-    /// The settings with which any one replica serves a request.
-    package let availableSettings: [YAMLValue.Entry]
     /// The additional components to deploy, keyed by layout ID. The key `all` applies to every
     /// layout, and `sharded` to a store with shards.
     package let needs: [String: [Part]]
@@ -132,10 +123,6 @@ package struct Archetype: Sendable {
     package let notes: [String: [String]]
     /// Product-specific details, keyed by layout and then by a topic such as `session` or `lag`.
     let terms: [String: [String: String]]
-    /// The spec keys that override the default backup policy.
-    package let backups: [YAMLValue.Entry]
-    /// The maximum number of read replicas that the product allows.
-    package let mostReaders: Int?
     let properties: [Property]
 
     /// Whether the offering is a reference algorithm rather than a real product.
@@ -161,23 +148,14 @@ package struct Archetype: Sendable {
   }
 
   package let id: String
-  package let storeName: String
   package let role: String?
-  /// The replication option that this kind of store always uses, or `nil` if the designer chooses
-  /// one.
-  package let replication: String?
-  /// A noun phrase that describes this kind of store without naming a product.
-  package let phrase: String?
   /// The `product` of such a store without a vendor, if it differs from that of its replication option.
   package let storeKind: StoreKind?
-  package let offers: [String]
   /// The maximum load to plan for the whole store.
   package let envelope: [LoadMeasure: Double]
   /// The maximum load to plan for one shard or node.
   package let shard: [LoadMeasure: Double]
   package let keyWrites: Double?
-  /// The staleness of a read from a replica.
-  package let staleSeconds: Double
   let covers: [String]
   package let products: [Offering]
   /// Offerings that are recommended only as upgrades to existing stores, never for new ones.

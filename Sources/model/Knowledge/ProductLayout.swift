@@ -1,6 +1,6 @@
 import YAMLDocument
 
-/// A product in one of its layouts. The designer, the fixes and the benchmarks all use this type to
+/// A product in one of its layouts. `design`, the fixes and the benchmarks all use this type to
 /// place replicas.
 package struct ProductLayout: Sendable {
   package let offering: Archetype.Offering

@@ -11,7 +11,7 @@ import SystemModel
 /// which the graph breaks when it is deallocated. Code that keeps a node or a record must therefore
 /// also keep the graph.
 package final class Graph: @unchecked Sendable {
-  /// The values from `defaults.yaml` that the estimates, the budgets and the designer share.
+  /// The values from `defaults.yaml` that the estimates and the budgets share.
   package struct Defaults: Sendable {
     package var hitRatio = 0.9
     /// The bandwidth of one node, in bytes per second.

@@ -6,6 +6,8 @@ import TextFormatting
 extension MarkdownReport {
   func addAdvice(_ advice: ReportedAdvice, to view: inout TemplateParts) {
     let target = result.target.value
+    // A variable that is not set at all would resolve to the review's own.
+    for name in ["summary", "guarantees", "failures"] { view[name] = nil }
     view["context"] = advice.context
     view["decisionTable"] = ([decisions] + advice.reasons + [requirements]).compactMap(\.self)
       .joined(separator: "\n\n")

@@ -14,8 +14,6 @@ package struct SpecFix: Sendable {
     case product(ProductRecommendation)
     /// The rule's advice, with its declared edits or with computed edits.
     case catalog
-    /// A pattern that the designer applies, which can add whole operations.
-    case pattern
   }
 
   package let finding: Finding
@@ -26,7 +24,6 @@ package struct SpecFix: Sendable {
   package var costs: [String] = []
 
   package var isFromModelChecker: Bool { if case .modelChecker = origin { true } else { false } }
-  package var isPattern: Bool { if case .pattern = origin { true } else { false } }
 
   /// The edits that fix other causes of the same finding. The fix is checked and applied with them.
   package var prerequisites: [SpecEdit] {
@@ -125,7 +122,7 @@ extension Analysis {
         switch fix.origin {
         case .settings(let changes): changes.map(\.cost)
         case .catalog: [knowledge.costOfFix([finding.rule.id] + fix.edits.catalogKeys)]
-        case .modelChecker, .product, .pattern: [knowledge.costOfFix(fix.edits.catalogKeys)]
+        case .modelChecker, .product: [knowledge.costOfFix(fix.edits.catalogKeys)]
         }
       fix.costs = costs.compactMap(\.self)
       return fix
@@ -222,13 +219,6 @@ extension Analysis {
 }
 
 extension SpecEditor {
-  /// Applies the edits of fixes. If a fix is a pattern, the result is reformatted, because the
-  /// operations that it adds are too long for one line.
-  package func applying(_ edits: [SpecEdit], of fixes: [SpecFix]) -> SpecEditor? {
-    var edited = applying(edits)
-    if fixes.contains(where: \.isPattern) { edited?.finish(comments: []) }
-    return edited
-  }
 }
 
 extension [SpecFix] {

@@ -66,7 +66,7 @@ extension Approach {
       }
       // If the spec names no model, use the weakest one that the data needs, if the design provides it.
       let isMet = choice.subject.record["met"]?.isTrue == true
-      let option = choice.current != nil ? choice.soundOption : isMet ? choice.simplest : nil
+      let option = choice.soundOption ?? (isMet ? choice.simplest : nil)
       let readsLeader = analysis.description.isNew && operation?.value.readsFrom?.value == .leader
       return option?.id == "bounded-staleness" && readsLeader
         || option?.id == "read-committed" && stated?.consistency == nil ? nil : option

@@ -29,7 +29,7 @@ package struct FixChecker: Sendable {
   }
 
   package func applying(_ fixes: [SpecFix]) -> SpecEditor? {
-    editor.value.applying(fixes.edits, of: fixes)
+    editor.value.applying(fixes.edits)
   }
 
   /// The work limit of one call, in units of the time to apply one fix.
@@ -226,6 +226,6 @@ extension SpecFix {
     {
       return false
     }
-    return isPattern || finding.isPresumed || !new.isPresumed
+    return finding.isPresumed || !new.isPresumed
   }
 }

@@ -44,13 +44,7 @@ package struct RepairPlan: Sendable {
   private let scopes: FixScopes?
   /// The spec after each sequence of steps. Every edit parses the whole spec again, so the rounds
   /// of a search and the report share these results.
-  private let editedSpecs = Memo<[StepEdits], SpecEditor?>()
-
-  private struct StepEdits: Hashable {
-    let edits: [SpecEdit]
-    /// Whether the step applies a pattern, after which long lines are wrapped.
-    let hasPattern: Bool
-  }
+  private let editedSpecs = Memo<[[SpecEdit]], SpecEditor?>()
 
   init(_ steps: [Step], checker: FixChecker) {
     self.steps = steps
@@ -147,13 +141,13 @@ package struct RepairPlan: Sendable {
   package func editors(withChoices: Bool = true) -> [SpecEditor]? {
     var editors = [SpecEditor(source.facts.file)]
     var made: Set<SpecEdit> = []
-    var applied: [StepEdits] = []
+    var applied: [[SpecEdit]] = []
     for step in steps {
       let fixes = step.patches.filter { withChoices || !$0.isChoice }.map(\.fix)
       let edits = fixes.flatMap(\.edits).filter { made.insert($0).inserted }
-      applied.append(StepEdits(edits: edits, hasPattern: fixes.contains(where: \.isPattern)))
+      applied.append(edits)
       let previous = editors[editors.count - 1]
-      guard let next = editedSpecs.value(for: applied, { previous.applying(edits, of: fixes) })
+      guard let next = editedSpecs.value(for: applied, { previous.applying(edits) })
       else { return nil }
       editors.append(next)
     }

@@ -8,6 +8,8 @@ import YAMLDocument
 struct ProductCandidate {
   let title: String
   let keys: YAMLValue
+  /// Instructions for whoever deploys it.
+  var notes: [String] = []
 }
 
 /// The products of the catalog that can be laid out as a written store is, in order of preference.
@@ -47,8 +49,12 @@ struct ProductCandidates {
   var others: [ProductCandidate] {
     layouts.flatMap { layout in
       archetypes.flatMap { kind in
-        ordered(kind.products.filter { isAllowed($0) && (!$0.has(.onRequest) || isKnown($0)) })
-          .flatMap { candidates(of: $0, in: [layout]) }
+        ordered(
+          (kind.products + kind.upgrades).filter {
+            isAllowed($0) && (!$0.has(.onRequest) || isKnown($0))
+          }
+        )
+        .flatMap { candidates(of: $0, in: [layout]) }
       }
     }
   }
@@ -63,7 +69,7 @@ struct ProductCandidates {
     let listed: [Archetype] = ids.compactMap { knowledge.archetypes.archetype($0) }
     let all = listed.filter { ($0.kind == .device) == isAtEdge }
     // A store that is built on consensus is the answer to a decision for consensus.
-    let isRaft = store.value.kind == .sql && store.scheme.isConsensus
+    let isRaft = store.value.kind == .sql && store.scheme.isConsensus && store.value.per == nil
     return all.filter { !isRaft || $0.kind != .sql } + all.filter { isRaft && $0.kind == .sql }
   }
 
@@ -76,7 +82,7 @@ struct ProductCandidates {
       } else if store.scheme.tolerance == .byzantine {
         ["validators"]
       } else if store.value.per != nil {
-        ["home-regions", "independent", "one-region"]
+        ["one-region", "independent"]
       } else if store.nodes.regions.count == 1 {
         store.nodes.nodes.count == 1 ? ["single-node", "one-region"] : ["one-region"]
       } else if !store.scheme.hasLeader || store.provided.has(.multiWriter) {
@@ -141,7 +147,7 @@ struct ProductCandidates {
         keys["deployment"] = ["managed": "true"]
       }
       let title = offering.title ?? knowledge.product(id: offering.id)?.name ?? offering.id
-      return .init(title: title, keys: keys)
+      return .init(title: title, keys: keys, notes: offering.notes(in: shape.id, isSharded: false))
     }
   }
 

@@ -15,6 +15,9 @@ package struct StoreProduct: Sendable {
   /// What fails with the product, or with the last one tried, as a clause.
   package let obstacle: String?
 
+  /// Instructions for whoever deploys it.
+  package var notes: [String] = []
+
   package var works: Bool { obstacle == nil }
 }
 
@@ -69,7 +72,8 @@ struct ProductChoice {
       guard let failure = trial.obstacle else {
         (tree, current) = (trial.tree, trial.analysis)
         return .init(
-          stores: names, title: candidate.title, isRequested: !requested.isEmpty, obstacle: nil)
+          stores: names, title: candidate.title, isRequested: !requested.isEmpty, obstacle: nil,
+          notes: candidate.notes)
       }
       if fallback == nil {
         fallback = (trial, candidate.title)

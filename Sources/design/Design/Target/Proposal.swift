@@ -22,9 +22,13 @@ package struct Proposal: Sendable {
   /// Whether a spec gets advice, and not a check of its design.
   package static func isNeeded(for analysis: Analysis) -> Bool {
     let graph = analysis.facts.graph
-    let isInUse = graph.description.system.value.stage?.value == .production
-    return analysis.options.scanFilter == nil
-      && (graph.isUnbuilt || graph.stores.isEmpty && graph.data.isEmpty && !isInUse)
+    let system = graph.description.system.value
+    // Without data, calls between services are an architecture, unless the spec asks a question.
+    let asks =
+      system.stage?.value == .greenfield || system.problem != nil
+      || graph.operations.allSatisfy(\.calls.isEmpty)
+    let isEmpty = graph.stores.isEmpty && graph.data.isEmpty && system.stage?.value != .production
+    return analysis.options.scanFilter == nil && (graph.isUnbuilt || isEmpty && asks)
   }
 
   /// - Throws: If an expression of the tables has no value for this spec.

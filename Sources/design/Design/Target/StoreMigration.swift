@@ -28,6 +28,7 @@ package struct StoreMigration {
     let marked = graph.stores.filter { $0.value.legacy?.value == true }
     let chosen = target.source.choices.joined().flatMap(\.resolution.needs).flatMap(\.record).map(
       \.edit.keys)
+    let unfit = Self.unfitStores(of: target.analysis)
     func successor(of item: DataNode, in graph: Graph) -> DataNode? {
       graph.data.first { (copy: DataNode) -> Bool in
         guard let home = copy.home, home.role == .sourceOfTruth, home.value.legacy?.value != true
@@ -62,7 +63,9 @@ package struct StoreMigration {
             graph.store(new.name) != nil && new.name != store.name ? new.label : product.name
           return move
         }
-        if chosen.contains(["stores", store.name, "product"]) { return move }
+        if chosen.contains(["stores", store.name, "product"]) || unfit.contains(store.name) {
+          return move
+        }
       }
       guard
         marked.isEmpty
@@ -73,6 +76,19 @@ package struct StoreMigration {
       move.isOpen = move.destination == nil
       return move
     }
+  }
+
+  /// The databases with a confirmed finding that only another product can close.
+  private static func unfitStores(of analysis: Analysis) -> Set<String> {
+    let names = analysis.findings.filter {
+      !$0.isAccepted && !$0.isPresumed && $0.subject.kind == .store
+        && analysis.knowledge.archetypes.replacementRules.contains($0.rule.id)
+    }.map(\.subject.name)
+    // A queue that carries no events is a database, because its role is only a default.
+    return Set(
+      names.compactMap(analysis.facts.graph.store).filter {
+        $0.isSourceOfTruth || $0.role == .broker && $0.value.role == nil && $0.messaging.isEmpty
+      }.map(\.name))
   }
 
   package var question: String? {

@@ -74,10 +74,5 @@ package struct TargetDesign: Sendable {
 }
 
 extension SpecFix {
-  /// The entry of the spec that the fix changes.
-  package var path: [String] {
-    isPattern
-      ? finding.subject.path.split(separator: ".", maxSplits: 1).map(String.init)
-      : Array(edits.first?.keys.prefix(2) ?? [])
-  }
+  package var path: [String] { Array(edits.first?.keys.prefix(2) ?? []) }
 }

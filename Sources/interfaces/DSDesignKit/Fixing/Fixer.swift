@@ -138,7 +138,7 @@ private struct Fixer {
     var made: Set<[SpecEdit]> = []
     for checked in passed where chosen.contains(where: { $0 === checked.fix.finding }) {
       guard made.insert(checked.fix.edits).inserted,
-        let edited = editor.applying([checked.fix].edits, of: [checked.fix])
+        let edited = editor.applying([checked.fix].edits)
       else { continue }
       applied.append(
         FixSummary.Applied(

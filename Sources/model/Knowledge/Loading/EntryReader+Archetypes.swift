@@ -3,12 +3,16 @@ import YAMLDocument
 
 extension EntryReader {
   func archetypeCatalog(_ node: YAMLNode) -> ArchetypeCatalog {
-    let keys = ["products_for", "layouts", "archetypes", "migration"]
+    let keys = ["products_for", "replace_for", "layouts", "archetypes", "migration"]
     let fields = fields(
       node, of: "the archetypes file", known: keys + ["layout_for"], required: keys)
     var catalog = ArchetypeCatalog()
     for (kind, _, ids) in entries(fields["products_for"], "products_for") {
       catalog.implementations[kind] = strings(ids)
+    }
+    catalog.replacementRules = strings(fields["replace_for"])
+    rulesUsed += zip(catalog.replacementRules, texts(fields["replace_for"], "replace_for")).map {
+      (key: $0, node: $1)
     }
     catalog.layoutRules = strings(fields["layout_for"])
     rulesUsed += zip(catalog.layoutRules, texts(fields["layout_for"], "layout_for")).map {
@@ -22,31 +26,29 @@ extension EntryReader {
 
   private func layout(_ id: String, _ node: YAMLNode) -> StoreLayout {
     let parts = fields(
-      node, of: "a layout", known: ["say", "regions", "availability", "failover", "has", "or"],
+      node, of: "a layout", known: ["say", "regions", "has"],
       required: ["say", "regions"])
     return StoreLayout(
       id: id, phrase: text(parts["say"], "say") ?? "",
       fewestRegions: wholeFigure(parts["regions"]) ?? 1,
-      failoverSeconds: figure(parts["failover"]),
+
       properties: texts(parts["has"], "has").compactMap {
         word($0, "property", as: StoreLayout.Property.self)
-      }, substitutes: strings(parts["or"]))
+      })
   }
 
   private func archetype(_ id: String, _ node: YAMLNode) -> Archetype {
     let parts = fields(
       node, of: "an archetype",
       known: [
-        "name", "role", "offers", "envelope", "shard", "key_writes", "batch_above", "stale_by",
-        "covers", "products", "upgrades", "replication", "say", "kind",
-      ], required: ["name", "products"])
+        "role", "envelope", "shard", "key_writes", "covers", "products", "upgrades", "kind",
+      ], required: ["products"])
     return Archetype(
-      id: id, storeName: text(parts["name"], "name") ?? id, role: text(parts["role"], "role"),
-      replication: text(parts["replication"], "replication"), phrase: text(parts["say"], "say"),
+      id: id, role: text(parts["role"], "role"),
       storeKind: word(parts["kind"], "kind of store", as: StoreKind.self),
-      offers: strings(parts["offers"]), envelope: figures(parts["envelope"]),
+      envelope: figures(parts["envelope"]),
       shard: figures(parts["shard"]), keyWrites: figure(parts["key_writes"]),
-      staleSeconds: figure(parts["stale_by"]) ?? 1,
+
       covers: strings(parts["covers"]),
       products: list(parts["products"], "products").map(offering),
       upgrades: list(parts["upgrades"], "upgrades").map(offering))
@@ -56,8 +58,8 @@ extension EntryReader {
     let parts = fields(
       node, of: "a product",
       known: [
-        "product", "title", "skill", "offers", "copies", "least_shards", "shard", "store",
-        "layouts", "stale", "available", "is", "needs", "notes", "backups", "most_readers", "terms",
+        "product", "title", "skill", "copies", "shard", "store",
+        "layouts", "is", "needs", "notes", "terms",
         "platform",
         "called", "sources",
       ], required: ["product", "layouts"])
@@ -78,13 +80,13 @@ extension EntryReader {
       skill: text(parts["skill"], "skill"), platform: text(parts["platform"], "platform"),
       settings: parts["store"]?["settings"].map(YAMLValue.init) ?? [:],
       names: byLayout("called") { text($0, "called") ?? "" }, sources: sources(parts["sources"]),
-      offers: strings(parts["offers"]),
-      copies: wholeFigure(parts["copies"]), leastShards: wholeFigure(parts["least_shards"]) ?? 1,
+
+      copies: wholeFigure(parts["copies"]),
       shard: figures(parts["shard"]), layouts: Dictionary(layouts) { first, _ in first },
-      staleSettings: specKeys(parts["stale"]), availableSettings: specKeys(parts["available"]),
+
       needs: byLayout("needs") { list($0, "needs").map(part) }, notes: byLayout("notes", strings),
       terms: byLayout("terms") { Dictionary(pairs($0, "terms")) { $1 } },
-      backups: specKeys(parts["backups"]), mostReaders: wholeFigure(parts["most_readers"]),
+
       properties: texts(parts["is"], "is").compactMap {
         word($0, "property", as: Archetype.Offering.Property.self)
       })

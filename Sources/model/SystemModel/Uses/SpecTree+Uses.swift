@@ -3,7 +3,7 @@ import YAMLDocument
 /// Temporarily adds blueprint-generated entries to the spec tree, so that the design search can
 /// assign stores and services to them. Afterward, only the search's changes remain in the spec.
 extension SpecTree {
-  /// The keys of generated entries that the designer reads or extends.
+  /// The keys of generated entries that a written design reads or extends.
   private static let placementKeys = ["store", "stores", "service", "reads_from", "publishes"]
   /// For each section, the key that a `uses` entry can set once for all the entries that it
   /// generates.

@@ -95,8 +95,8 @@ struct AdviceRecords {
     let costs = texts(.conflict) + texts(.gap) + texts(.cost)
     let record = ReviewContent.Decision(
       title: "\(first.heading) for \(names): \(English.lowercasingFirst(chosen))",
-      context: "This decides \(English.lowercasingFirst(first.heading)) for \(names)."
-        + (facts.isEmpty ? "" : " The deciding fact: \(facts.joined(separator: "; "))."),
+      context: "\(MarkdownText.fragment(first.table.title)): which option fits \(names)?"
+        + (facts.isEmpty ? "" : " What decides it:  \(facts.joined(separator: "; "))."),
       today: nil, options: rejected(first), decision: texts(.lead).joined(separator: " "),
       because: texts(.why).isEmpty
         ? "It is the simplest option that no stated fact rules out."

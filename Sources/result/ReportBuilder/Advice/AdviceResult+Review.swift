@@ -20,9 +20,9 @@ extension AdviceResult {
     let open = unique(requirements.filter { $0.status == .notShown }.map(\.text))
     let fixes = proposal.declaredFindings.filter { !$0.isAccepted && $0.rule.severity >= .medium }
     return [
-      openConflicts.isEmpty
-        ? nil
-        : "Settle each conflict under *Trade-offs and Considerations*, or accept it with an `owner`.",
+      openConflicts.first.map {
+        "Settle each conflict under *Trade-offs and Considerations*, or list it under `accepted_risks`, as in \(MarkdownText.code("{rule: \($0.rule.id), subject: \($0.subject.name), owner: NAME}"))."
+      },
       keys.isEmpty ? nil : "Settle the open choices by stating \(Phrasing.joined(keys)).",
       fixes.isEmpty ? nil : "Fix \(fixes.map(\.label).phrase()).",
       proposal.unfitProducts.isEmpty ? nil : "Change the product that cannot work as advised.",

@@ -68,8 +68,6 @@ struct ChangeWriter {
       let text =
         "\(Phrasing.capitalized(RemedyText.changes(settings, isBrief: isBrief || settings.count > 1)))."
       change.action = cautioned(.init(instruction: text), for: finding)
-    case .pattern:
-      change.action = cautioned(change.action, for: finding)
     case .catalog where finding.choice != nil: break
     case .catalog where fix?.edits == finding.layoutEdits:
       let stores = unique(fixes.flatMap(\.fix.finding.advice).compactMap(\.component))

@@ -34,7 +34,6 @@ final class FixJSON: Sendable {
       case .settings: "settings"
       case .product: "product"
       case .catalog: "catalog"
-      case .pattern: "pattern"
       }
     object["fix"] = [
       "origin": origin, "text": .string(MarkdownText.plain(change.advice)),

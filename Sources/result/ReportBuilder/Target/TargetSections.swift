@@ -134,6 +134,6 @@ extension StoreProduct {
       return "No product was found for \(names): \(reason ?? "")."
     }
     return reason.map { "**\(title) cannot work as advised** for \(names): \($0)." }
-      ?? "Use \(title) for \(names)."
+      ?? (["Use \(title) for \(names)."] + notes).joined(separator: " ")
   }
 }

@@ -4,7 +4,7 @@ import Quantities
 /// A simulation of reads and writes whose quorums need not intersect.
 struct QuorumSimulation: Hashable, Sendable {
   /// A cache of simulation results, shared by the analyses of a spec and of its edited versions.
-  /// The designer analyzes hundreds of edits, and few of them change a quorum.
+  /// The check of fixes analyzes many edits, and few of them change a quorum.
   typealias Cache = Memo<QuorumSimulation, StalenessEstimate>
 
   /// The number of simulated trials, which is enough for two significant digits of the 99.9th

@@ -3,7 +3,7 @@ import SystemGraph
 import SystemModel
 import TextFormatting
 
-/// Compares the price of a design with its budget. It is injected, as only the designer has prices.
+/// Compares the price of a design with its budget. It is injected, because a later module has the prices.
 package typealias BudgetCheck = @Sendable (FactBase, KnowledgeBase) -> Conclusion?
 
 /// Checks the requirements of data items and the system's `constraints`.
