@@ -16,10 +16,12 @@ package enum BuiltIn {
     EmbeddedFiles.below("knowledge").filter { !$0.path.hasPrefix(blueprintFolder) }.map { file in
       KnowledgeSource(
         path: file.path, file: SourceFile(name: file.path, text: file.text),
-        compact: withExamples ? nil : file.compact)
+        compact: withExamples && !file.path.hasPrefix(adviserFolder) ? nil : file.compact)
     }
   }
 
+  /// The tables have no examples, and only trusted ones count as built in.
+  private static let adviserFolder = "knowledge/adviser/"
   private static let blueprintFolder = "knowledge/blueprints/"
 
   /// The built-in blueprint files, each with its path relative to the blueprints folder.

@@ -163,6 +163,8 @@ public struct Session: Sendable {
     if loaded.diagnostics.contains(where: { $0.severity == .error }) {
       throw DiagnosticError(loaded.diagnostics)
     }
+    // Report the errors in the user's tables even if this command does not run them.
+    if loaded.base.adviserFiles.contains(where: { !$0.isTrusted }) { _ = try Tables(loaded.base) }
     return loaded.base
   }
 
