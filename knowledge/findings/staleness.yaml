@@ -224,7 +224,10 @@
     needs_current: cached.exists(o, o.needs.coordination)
     needs_latest: needs_current || cached.exists(o, known(o.requirements.staleness) && o.requirements.staleness == duration('0s'))
     needs_own_writes: cached.exists(o, 'read-your-writes' in o.needs.session)
-    changes_later: store.data.exists(d, d.writers.exists(o, size(o.consumes) > 0))
+    # A consumer changes the cached data, or the source of an item that no operation writes.
+    changes_later: >-
+      system.operations.exists(o, size(o.consumes) > 0 && o.writes.exists(w, store.data.exists(d,
+      d.name == w.name || size(d.writers) == 0 && d.class == w.class)))
   when:
     - store.role == 'cache'
     - users.exists(o, ttl > o.requirements.staleness)
