@@ -2,12 +2,15 @@ import Analysis
 import Knowledge
 import SystemGraph
 import SystemModel
+import TextFormatting
 import YAMLDocument
 
 /// A product in a layout, with the spec keys that deploy it.
 struct ProductCandidate {
   let title: String
   let keys: YAMLValue
+  /// The ID of the layout; `nil` if the catalog has none for the product.
+  var layout: String?
   /// Instructions for whoever deploys it.
   var notes: [String] = []
 }
@@ -143,11 +146,19 @@ struct ProductCandidates {
       ]
       keys.fill(layout.keys)
       if isAtEdge { keys["per"] = nil }
+      var notes = offering.notes(in: shape.id, isSharded: false)
+      if shape.id != self.layouts.first?.id {
+        notes.insert("Unlike the advice, it runs \(shape.phrase).", at: 0)
+      }
+      let parts = offering.parts(in: shape.id, isSharded: false).map(\.title)
       if needsService, platform(of: offering) == nil {
         keys["deployment"] = ["managed": "true"]
+      } else if !parts.isEmpty {
+        let names = parts.map { $0.starts(with: /An?\s/) ? English.lowercasingFirst($0) : $0 }
+        notes.append("Also deploy \(names.joined(separator: "; ")).")
       }
       let title = offering.title ?? knowledge.product(id: offering.id)?.name ?? offering.id
-      return .init(title: title, keys: keys, notes: offering.notes(in: shape.id, isSharded: false))
+      return .init(title: title, keys: keys, layout: shape.id, notes: notes)
     }
   }
 

@@ -24,7 +24,7 @@ package struct StoreProduct: Sendable {
 /// Names a product for each store of a written design: the first one in the catalog that the
 /// constraints allow, and with which the analysis finds nothing new. No price is compared.
 struct ProductChoice {
-  /// The most products to analyze for one kind of store.
+  /// The most products to analyze for one kind of store in one layout.
   private static let trialLimit = 8
 
   private let written: TargetDesign
@@ -67,7 +67,9 @@ struct ProductChoice {
     let requested = catalog.requested(declared)
     var obstacle = "the catalog has no product with this layout that the constraints allow"
     var fallback: (trial: Trial, title: String)?
-    for candidate in (requested.isEmpty ? catalog.others : requested).prefix(Self.trialLimit) {
+    // The limit is for each layout, because the products of one layout tend to fail alike.
+    let byLayout = (requested.isEmpty ? catalog.others : requested).groups(by: \.layout)
+    for candidate in byLayout.flatMap({ $0.prefix(Self.trialLimit) }) {
       guard let trial = trial(of: candidate, for: names, declared: declared) else { continue }
       guard let failure = trial.obstacle else {
         (tree, current) = (trial.tree, trial.analysis)
@@ -96,7 +98,11 @@ struct ProductChoice {
   {
     var edited = tree
     for name in stores {
-      let kept = tree["stores"][name].entries.filter { !Self.algorithmKeys.contains($0.key) }
+      // The advice can describe an algorithm by the settings of one product, which no other has.
+      let isSame = tree["stores"][name]["product"] == candidate.keys["product"]
+      let kept = tree["stores"][name].entries.filter {
+        !Self.algorithmKeys.contains($0.key) && (isSame || $0.key != "settings")
+      }
       edited["stores"][name] = (declared ?? [:]).filled(candidate.keys).filled(.map(kept))
     }
     let file = written.source.facts.file
@@ -128,9 +134,18 @@ struct ProductChoice {
   }
 
   private func obstacle(in variant: Analysis, to store: String) -> String? {
-    let held = Set(current.requirements.stated.filter(\.conclusion.holds).map(\.path))
-    let lost = variant.requirements.stated.first {
-      held.contains($0.path) && !$0.conclusion.holds && !Self.ignoredKinds.contains($0.kind)
+    let held = Dictionary(
+      current.requirements.stated.filter(\.conclusion.holds).map { ($0.path, $0.conclusion) }
+    ) { first, _ in first }
+    let lost = variant.requirements.stated.first { result in
+      guard let advised = held[result.path], !Self.ignoredKinds.contains(result.kind) else {
+        return false
+      }
+      // If the advice leaves a recovery to an operator, only a rehearsal shows how long it takes.
+      let awaitsRehearsal =
+        advised.caveat == .needsOperator && result.conclusion.caveat == .needsOperator
+        && result.conclusion.status != .notMet
+      return !result.conclusion.holds && !awaitsRehearsal
     }
     if let lost { return "\(code(lost.text)) does not hold, because \(lost.reason)" }
     if let finding = addedFindings(in: variant).first {
