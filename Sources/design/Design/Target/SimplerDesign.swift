@@ -35,8 +35,9 @@ package struct SimplerDesign: Sendable {
     let graph = analysis.facts.graph
     guard TargetDesign.canBeWritten(for: analysis), !graph.isUnbuilt,
       graph.stores.allSatisfy({ $0.product != nil && $0.value.legacy?.value != true }),
-      let reason = Self.mismatch(in: analysis),
-      let file = Self.requirements(of: analysis)?.file(named: analysis.facts.file.name),
+      let load = Self.peakLoad(of: analysis.description),
+      let reason = Self.mismatch(in: analysis, load: load),
+      let file = Self.requirements(of: analysis, load: load)?.file(named: analysis.facts.file.name),
       let spec = analysis.description.readEdit(file), let tables = tables(),
       let advice = try? Adviser.advise(
         analysis.evaluatingFacts(of: spec, in: file, withEstimates: true).facts, by: tables),
@@ -70,12 +71,14 @@ package struct SimplerDesign: Sendable {
     store.record["oversized"]?.isTrue == true
   }
 
-  private static func mismatch(in analysis: Analysis) -> String? {
+  /// The highest stated rate, in requests per second.
+  private static func peakLoad(of spec: SystemDescription) -> Double? {
+    spec.system.value.scale?.value.peakRate?.value.perSecond
+      ?? spec.operations.compactMap { $0.value.rate?.value.perSecond }.max()
+  }
+
+  private static func mismatch(in analysis: Analysis, load: Double) -> String? {
     let (spec, stores) = (analysis.description, analysis.facts.graph.stores)
-    guard
-      let load = spec.system.value.scale?.value.peakRate?.value.perSecond
-        ?? spec.operations.compactMap({ $0.value.rate?.value.perSecond }).max()
-    else { return nil }
     let engineers = spec.team?.value.engineers?.value
     let isLarge = stores.count >= 3 || stores.contains(where: isOversized)
     let isOverBudget = analysis.requirements.stated.contains {
@@ -89,7 +92,7 @@ package struct SimplerDesign: Sendable {
   }
 
   /// The spec without its deployment.
-  private static func requirements(of analysis: Analysis) -> SpecTree? {
+  private static func requirements(of analysis: Analysis, load: Double) -> SpecTree? {
     guard var tree = SpecTree(analysis.facts.file) else { return nil }
     let stores = Set(tree["stores"].names)
     tree.rest["system", "stage"] = "greenfield"
@@ -107,6 +110,15 @@ package struct SimplerDesign: Sendable {
     }
     for name in tree["operations"].names {
       tree["operations"][name] = removing(stores, from: tree["operations"][name])
+    }
+    // The adviser calls no system small unless every request has a rate. At worst, the peak is all writes.
+    let unrated = analysis.facts.graph.operations.filter {
+      $0.isRequest && $0.value.rate == nil && tree["operations"].contains($0.name)
+    }
+    let writers = Double(unrated.count { !$0.writes.isEmpty })
+    for operation in unrated {
+      let share = operation.writes.isEmpty ? load : load / writers
+      tree["operations"][operation.name]["rate"] = .text("\(share)/s")
     }
     return tree
   }
