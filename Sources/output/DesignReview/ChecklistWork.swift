@@ -10,8 +10,12 @@ struct ChecklistWork {
   let placed: [(gap: Gap, steps: [Int])]
   /// The gaps that have a step of their own.
   let added: [Gap]
+  /// The number of steps of the advice, which precede those of the plan.
+  private let earlierSteps: Int
 
-  init(_ gaps: [Gap], in steps: [ReportedStep]) {
+  init(_ gaps: [Gap], in result: ReportResult) {
+    let steps = result.plan.value.steps
+    earlierSteps = result.adviceStepCount
     var added: [Gap] = []
     placed = gaps.map { gap in
       let own = steps.indices.filter { index in
@@ -23,9 +27,9 @@ struct ChecklistWork {
     self.added = added
   }
 
-  /// The indices of the steps of the gaps that meet a condition.
+  /// For the gaps that meet a condition, the indices of their steps among all steps of the review.
   func steps(where condition: (Gap) -> Bool = { _ in true }) -> [Int] {
-    Set(placed.filter { condition($0.gap) }.flatMap(\.steps)).sorted()
+    Set(placed.filter { condition($0.gap) }.flatMap(\.steps)).sorted().map { $0 + earlierSteps }
   }
 
   /// The result with each answer, owner and date in the step that it joins.
@@ -40,4 +44,8 @@ struct ChecklistWork {
     result.plan = Once { [plan] in plan }
     return result
   }
+}
+
+extension ReportResult {
+  var adviceStepCount: Int { advice?.value.steps.count ?? 0 }
 }

@@ -13,7 +13,7 @@ struct PlanSection {
   private var steps: [ReportedStep] { result.system.isProposal ? [] : result.plan.value.steps }
 
   var plan: Review.Plan {
-    let first = result.plan.value.steps.count + 1
+    let first = result.adviceStepCount + result.plan.value.steps.count + 1
     let work = gaps.enumerated().map { Review.Plan.Step(number: first + $0, text: $1.text) }
     return .init(phases: Once { phases(endingWith: work) }, checklistSteps: work)
   }

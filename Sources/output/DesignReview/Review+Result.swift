@@ -9,7 +9,7 @@ extension Review {
   ///
   /// - Parameter isForPage: Whether to emit placeholders for an HTML page.
   package init(_ result: ReportResult, checklist: Checklist? = nil, isForPage: Bool = false) {
-    let work = ChecklistWork(checklist?.gaps ?? [], in: result.plan.value.steps)
+    let work = ChecklistWork(checklist?.gaps ?? [], in: result)
     let result = work.joining(result)
     let (content, charts) = (result.review.value, result.charts.value)
     (isFull, isProposal) = (result.isFull, result.system.isProposal)

@@ -189,7 +189,7 @@ extension Review {
       package let isScheduled: Bool
       /// The three parts as one paragraph.
       package let text: String
-      /// The fingerprints of the findings, or the number of the step, that already call for the work.
+      /// The fingerprints of the findings that already call for the work.
       package var findings: [String] = []
       /// Whether the answer shows that the safeguard of those findings is missing.
       package var confirmsFindings = false

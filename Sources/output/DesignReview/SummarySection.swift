@@ -59,7 +59,6 @@ struct SummarySection {
 
   private var decision: String {
     switch result.verdict.value.status {
-
     case .notReady: return "Do not approve as specified"
     case .incomplete: return "Do not approve yet"
     case .recommended: return "Adopt this approach, and have its design checked"

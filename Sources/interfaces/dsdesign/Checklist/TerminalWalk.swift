@@ -121,7 +121,7 @@ struct TerminalWalk {
     {
       addNote(evidence)
     }
-    if answer.isNegative { assign(after: answer) }
+    if answer.isNegative, question.canBeGap { assign(after: answer) }
     session.walk.advance()
     hasJustAnswered = true
   }

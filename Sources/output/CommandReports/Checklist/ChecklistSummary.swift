@@ -22,7 +22,8 @@ package struct ChecklistSummary {
     }
     let lines = [
       line("Problems that the report already has", \.hasDefect),
-      line("Not applicable") { !$0.applies },
+      // A spec without stores lacks most of the parts that its advice adds.
+      line("Not applicable") { !$0.applies && checklist.plan == nil },
     ].compactMap(\.self)
     let source = checklist.plan == nil ? "spec" : "advice"
     let left =

@@ -115,7 +115,7 @@ struct QuestionWriter {
     }
   }
 
-  /// One question for each protocol that an existing system names under `outline`.
+  /// One question for each protocol that a saved target names under `outline`.
   private var outlines: [ChecklistQuestion] {
     analysis.outlines.all.map(\.subject).groups(by: \.path).map { alike in
       ChecklistQuestion(

@@ -28,7 +28,6 @@ struct SavedAnswers {
 
   /// The current questions, followed by a stand-in for each other question that the file answers.
   func matched(with current: [ChecklistQuestion]) -> [ChecklistQuestion] {
-
     let questions = current.map { question in
       var question = question
 
@@ -99,5 +98,4 @@ struct SavedAnswers {
     if prepared.hasDefect { question.shown = .no }
     return question
   }
-
 }

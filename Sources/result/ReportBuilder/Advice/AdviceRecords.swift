@@ -1,19 +1,20 @@
-import SystemGraph
 import Adviser
 import Evidence
 import Markup
 import ReportModel
+import SystemGraph
 import TextFormatting
 
 /// The decisions of the advice as architecture decision records.
 struct AdviceRecords {
-
   private let advice: SystemAdvice
   /// The decisions that chose among options, most important first.
   private let decisions: [Decision]
+  /// Whether they are the user's own guidance on a system with stores, which no plan applies.
+  private let isGuidance: Bool
 
   init(_ advice: SystemAdvice, onlyCustom: Bool = false) {
-    self.advice = advice
+    (self.advice, isGuidance) = (advice, onlyCustom)
     decisions = AdviceReport(advice).ranked.filter {
       $0.table.isCustom || !onlyCustom && !$0.table.isNote && $0.question != nil
     }
@@ -66,7 +67,7 @@ struct AdviceRecords {
         let own = alike.filter { $0.subjects.contains(where: names.contains) }
         return content(of: own.isEmpty ? alike : own, evidence)
       }
-      choice.isOptional = isCustom
+      choice.isOptional = isGuidance
       return choice
     }
     return ReportedRecords(
@@ -96,7 +97,7 @@ struct AdviceRecords {
     let record = ReviewContent.Decision(
       title: "\(first.heading) for \(names): \(English.lowercasingFirst(chosen))",
       context: "\(MarkdownText.fragment(first.table.title)): which option fits \(names)?"
-        + (facts.isEmpty ? "" : " What decides it:  \(facts.joined(separator: "; "))."),
+        + (facts.isEmpty ? "" : " What decides it: \(facts.joined(separator: "; "))."),
       today: nil, options: rejected(first), decision: texts(.lead).joined(separator: " "),
       because: texts(.why).isEmpty
         ? "It is the simplest option that no stated fact rules out."
