@@ -1,12 +1,14 @@
-import Design
 import Analysis
 import ArgumentParser
+import DSDesignKit
+import Design
 import Diagnostics
 import JSONDocument
 import Knowledge
 import Markup
 import SystemIO
-import DSDesignKit
+
+import struct Adviser.Tables
 
 struct Rules: ParsableCommand {
   static let configuration = CommandConfiguration(
@@ -152,6 +154,8 @@ struct Rules: ParsableCommand {
       if diagnostics.contains(where: { $0.severity == .error }) {
         throw DiagnosticError(diagnostics)
       }
+      // Tables have no examples, but reading them checks their expressions.
+      _ = try Tables(knowledge)
       let wanted = knowledge.files.filter { file in
         own.contains(file.path)
           && ([file.path] + file.ids).contains { only == nil || $0.contains(only!) }
