@@ -5,13 +5,21 @@ import Evidence
 import Markup
 import ReportModel
 import SystemGraph
+import SystemModel
 import TextFormatting
+import YAMLDocument
 
 extension Proposal {
   /// The decisions that have a benchmark, most important first, on the spec that they write.
   var recommendations: Recommendations {
     let measured = AdviceReport(advice).ranked.filter { $0.choice.benchmark != nil }
-    guard let design = written?.analysis else { return Recommendations(spec) }
+    guard var design = written?.analysis else { return Recommendations(spec) }
+    let topics = measured.compactMap {
+      $0.choice.benchmark.flatMap { ComparisonTopic(rawValue: $0.topic) }
+    }
+    if topics.contains(.transaction) || topics.contains(.detection) {
+      design = design.placingServices() ?? design
+    }
     let decisions = measured.compactMap { decision -> Recommendations.Decision? in
       decision.choice.benchmark.map {
         .init(
@@ -56,6 +64,32 @@ extension Proposal {
       return (lock.name, "the lease of \(names(holders.map(\.name)))")
     }
     return stores + locks
+  }
+}
+
+extension Analysis {
+  /// The design with each of the user's services beside its data, or `nil` if all have a place.
+  ///
+  /// The advice places no service, but a simulation of messages between services needs their distances.
+  fileprivate func placingServices() -> Analysis? {
+    let regions = (description.topology?.value.regions.entries ?? []).filter {
+      $0.value.kind == nil
+    }
+    let open = facts.graph.services.filter {
+      !$0.isExternal && $0.value.runsIn.isEmpty
+        && description.blueprints.owner(of: $0.name, in: "services") == nil
+    }
+    let edits = open.compactMap { service -> SpecEdit? in
+      let leader = service.operations.flatMap(\.stores).lazy.compactMap(\.nodes.leader?.region)
+        .first
+      guard let region = regions.first(where: { $0.name == leader }) ?? regions.first else {
+        return nil
+      }
+      let zones = region.value.zoneNames.map { "\(region.name)/\($0)" }
+      let places = (zones.isEmpty ? [region.name] : zones).map(YAMLValue.text)
+      return SpecEdit(["services", service.name, "runs_in"], to: .list(places))
+    }
+    return edits.isEmpty ? nil : evaluating(SpecEditor(facts.file).applying(edits))
   }
 }
 
