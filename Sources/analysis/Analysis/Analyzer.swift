@@ -2,8 +2,8 @@ import Diagnostics
 import Expressions
 import Knowledge
 import Parallel
-import SystemModel
 import SystemGraph
+import SystemModel
 import Verification
 
 /// Runs the stages of an analysis. The analyzer never reads files, the clock or a source of
@@ -104,8 +104,9 @@ package struct Analyzer: Sendable {
       pipeline.qualify(by: clients)
       checked = clients.qualified(checked)
     }
-    let (ranked, suppressed, commentWarnings) = pipeline.ranked()
+    let (ranked, hidden, commentWarnings) = pipeline.ranked()
     let findings = isFull ? pipeline.advised(ranked, operations, conflicts) : ranked
+    let suppressed = isFull ? pipeline.withChoices(hidden, operations, conflicts) : hidden
 
     let results = Analysis.Results(
       description: description, facts: facts, knowledge: knowledge, options: options,

@@ -15,7 +15,6 @@ package struct ChecklistEntry: Sendable {
   package private(set) var isOverdue = false
 
   init(_ question: ChecklistQuestion, _ given: GivenAnswer?, today: CalendarDate?) {
-
     let basis = question.isAsked ? given?.basis : nil
     (self.question, self.given) = (question, given)
     changes = basis?.changes(to: question.dependencies) ?? []

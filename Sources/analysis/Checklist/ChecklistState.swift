@@ -71,7 +71,6 @@ package struct ChecklistState: Sendable {
     func isFirst(_ entry: ChecklistEntry) -> Bool { item != nil && entry.question.item == item }
     return all.filter(isFirst) + all.filter { !isFirst($0) && isIncluded($0) }
   }
-
 }
 
 /// A state of a checklist entry that can make the `checklist` command fail.

@@ -1,13 +1,13 @@
+import DSDesignKit
 import Design
 import Diagnostics
 import Evidence
+import HandbookPages
 import JSONDocument
 import Knowledge
 import ReportBuilder
 import ReportDiff
-import HandbookPages
 import SystemIO
-import DSDesignKit
 
 /// The tools that analyze a spec.
 extension AgentTool {

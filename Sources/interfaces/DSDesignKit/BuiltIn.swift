@@ -1,10 +1,10 @@
-import EmbeddedFiles
-import Markup
-import HTMLPages
-import Diagnostics
 import Analysis
-import Knowledge
+import Diagnostics
+import EmbeddedFiles
 import Expressions
+import HTMLPages
+import Knowledge
+import Markup
 import Parallel
 
 /// The knowledge and templates embedded in the binary.

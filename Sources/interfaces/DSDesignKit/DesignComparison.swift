@@ -2,8 +2,8 @@ import Analysis
 import Design
 import Diagnostics
 import Markup
-import ReportDiff
 import ReportBuilder
+import ReportDiff
 
 /// Two designs side by side, and the better one if there is one.
 public struct DesignComparison: Sendable {

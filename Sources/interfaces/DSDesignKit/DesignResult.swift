@@ -37,11 +37,7 @@ public struct DesignResult: Sendable {
   /// What the advised options cost, and when to reconsider them.
   public var revisit: [String] { sections.texts(.cost).map(MarkdownText.plain) }
   /// The errors in the templates of the spec's blueprints. If there is one, the design is incomplete.
-  public var obstacles: [String] {
-    analysis.blueprintErrors.map {
-      "A blueprint has an error in \($0.location?.file.name ?? $0.fileName ?? ""): \($0.message)."
-    }
-  }
+  public var obstacles: [String] { analysis.blueprintErrorSentences }
   /// The findings of medium or higher severity that remain in the recommended design.
   public var openFindings: [Finding] { target.openFindings }
 }

@@ -1,8 +1,8 @@
 import Adviser
+import Expressions
 import Parallel
 import SystemIO
 import Verification
-import Expressions
 
 @_exported import Analysis
 import Blueprints

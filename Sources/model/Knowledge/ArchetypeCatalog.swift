@@ -3,7 +3,6 @@ import YAMLDocument
 
 /// The building blocks of a design, from `knowledge/archetypes.yaml`.
 package struct ArchetypeCatalog: Sendable {
-
   /// The rules whose findings call for another product, and so for a migration.
   package internal(set) var replacementRules: [String] = []
   /// For the `product` of a store that the adviser writes, the archetypes to try, in order.

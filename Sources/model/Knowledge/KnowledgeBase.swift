@@ -1,10 +1,9 @@
-import Diagnostics
-import YAMLDocument
-import SystemModel
 import Consistency
 import Diagnostics
 import Expressions
 import Parallel
+import SystemModel
+import YAMLDocument
 
 /// The rules, products and reference material, loaded and validated.
 package struct KnowledgeBase: Sendable {

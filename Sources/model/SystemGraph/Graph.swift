@@ -1,8 +1,8 @@
 import Algorithms
-import Parallel
 import Diagnostics
 import Expressions
 import Knowledge
+import Parallel
 import SystemModel
 
 /// The spec with its references resolved, and a record of facts for each element.

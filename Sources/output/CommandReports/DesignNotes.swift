@@ -1,8 +1,8 @@
-import ReportDiff
 import Analysis
 import Design
 import Markup
 import ReportBuilder
+import ReportDiff
 
 /// The Markdown that accompanies a target spec, including the outcome of a request to use or avoid
 /// specific products.
@@ -21,7 +21,9 @@ package struct DesignNotes: Sendable {
     let open = (target.isProposal ? sections.unexpectedFindings : []).prefix(10).map {
       "Open (\($0.rule.severity.rawValue)): \($0.label.phrase)"
     }
-    let lines = sections.products + sections.texts(.conflict) + open
+    let unused = unmet.isEmpty ? [sections.unusedProducts].compactMap(\.self) : []
+    let lines =
+      sections.products + unused + sections.texts(.conflict) + sections.blueprintShortfalls + open
     let headline = sections.summary
     let list = lines.isEmpty ? [] : [lines.map { "- \($0)\n" }.joined()]
     return

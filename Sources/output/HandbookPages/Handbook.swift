@@ -1,4 +1,3 @@
-import Parallel
 import Adviser
 import Algorithms
 import Analysis
@@ -8,6 +7,7 @@ import Expressions
 import HTMLPages
 import Knowledge
 import Markup
+import Parallel
 import ReportBuilder
 import StoreSchemas
 import SystemModel
@@ -17,8 +17,8 @@ import Verification
 /// Renders the knowledge base as pages for `dsdesign explain ID`.
 package struct Handbook {
   package let knowledge: KnowledgeBase
-  /// The articles, keyed by the `HandbookTokenizer.key` of each of their names.
   let tables: Once<Tables?>
+  /// The articles, keyed by the `HandbookTokenizer.key` of each of their names.
   let articlesByName: [String: Article]
   private let mentions: ArticleMentions
 

@@ -22,7 +22,6 @@ package struct JSONReport: Sendable {
   ///
   /// - Parameters:
   ///   - result: The result to write.
-
   ///   - baseline: The comparison with a baseline report, if any.
   ///   - withFixes: Whether to include the fixes and the plan.
   package init(

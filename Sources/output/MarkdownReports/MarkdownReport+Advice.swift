@@ -19,7 +19,12 @@ extension MarkdownReport {
     view["risks"] = TemplateParts.list(advice.tradeOffs + (isForReview ? [] : acceptedRisks))
     view["blueprintTradeOffs"] = advice.blueprintTradeOffs
     let failures = advice.failures.filter { $0.isSpecific || isFull || isForReview }
-    let table = Self.table(["Failure", "What happens"], failures.map { [$0.title, $0.answer] })
+    let ofBlueprints = advice.blueprintFailures.map { row in
+      let loss = row.loss.map { " Data lost: \(English.lowercasingFirst($0))." } ?? ""
+      return [English.capitalized(row.failure), "\(row.effect).\(loss)"]
+    }
+    let table = Self.table(
+      ["Failure", "What happens"], failures.map { [$0.title, $0.answer] } + ofBlueprints)
     let blocksAfter = [adviceBenchmarks, table].compactMap(\.self)
     view["comparisons"] = blocksAfter.isEmpty ? nil : blocksAfter.joined(separator: "\n\n")
     view["next"] = TemplateParts.list(advice.nextSteps)

@@ -22,7 +22,6 @@ extension MarkdownReport {
     guard let target = result.target.value else { return }
     view["blueprints"] = target.blueprints
     view["designs"] = recommendation.operations?.view
-
   }
 
   /// The decisions that the plan changes, followed by those that it keeps.
@@ -86,7 +85,6 @@ extension MarkdownReport {
   }
 
   private func paragraph(_ decision: ReportedApproach.Decision, withAlternative: Bool) -> String {
-
     // Omit the summary of a replication or election decision that has parameters, because the
     // parameters already describe the decision.
     let isDescribed =
@@ -99,7 +97,6 @@ extension MarkdownReport {
     if withAlternative, let alternative = decision.alternative { sentences.append(alternative) }
     return sentences.joined(separator: " ")
   }
-
 }
 
 extension OperationTable {

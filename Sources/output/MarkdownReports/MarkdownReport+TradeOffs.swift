@@ -6,7 +6,6 @@ import TextFormatting
 /// Trade-offs and Considerations: what each recommendation gives up, its evidence, and the failures.
 extension MarkdownReport {
   func addTradeOffs(to view: inout TemplateParts) {
-
     var lines = costsOfSteps + costsOfDecisions
     if !isForReview { lines += acceptedRisks }
     let (comparisons, failures) = (result.evidence.markdown(isForPage: isForPage), failures)

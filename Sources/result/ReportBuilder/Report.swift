@@ -1,5 +1,3 @@
-import SystemGraph
-import TextFormatting
 import Adviser
 import Analysis
 import Design
@@ -9,6 +7,8 @@ import Knowledge
 import Markup
 import Parallel
 import ReportModel
+import SystemGraph
+import TextFormatting
 import Verification
 
 /// An analysis with its checked fixes, its plan and its target design, each computed on first use.
@@ -171,15 +171,20 @@ package struct Report: Sendable {
 
   package var verdict: Verdict { lazyVerdict.value }
 
-  /// A sentence for each need under `uses` that is not met.
-  package var blueprintShortfalls: [String] {
-    (analysis.description.uses.isEmpty ? [] : analysis.keyResults).filter {
+  /// The needs under `uses` that are not met.
+  var missedBlueprintNeeds: [KeyResult] {
+    guard !analysis.description.uses.isEmpty else { return [] }
+    return (proposal?.target?.analysis ?? analysis).keyResults.filter {
       $0.conclusion.status == .notMet && $0.path[0] == "uses"
-    }.map {
-      "**It does not meet** \(MarkdownText.code($0.key)) for \(MarkdownText.code($0.path[1])). \($0.conclusion.sentence)"
     }
   }
 
+  /// A sentence for each of them.
+  package var blueprintShortfalls: [String] {
+    missedBlueprintNeeds.map {
+      "**It does not meet** \(MarkdownText.code($0.key)) for \(MarkdownText.code($0.path[1])). \($0.conclusion.sentence)"
+    }
+  }
 }
 
 extension Finding {

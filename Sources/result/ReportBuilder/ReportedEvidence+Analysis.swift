@@ -1,7 +1,7 @@
-import Knowledge
 import Analysis
 import Design
 import Evidence
+import Knowledge
 import Markup
 import Parallel
 import ReportModel

@@ -33,6 +33,7 @@ package struct ReportedAdvice: Sendable {
   /// The steps and the trade-offs of the blueprints, as blocks of Markdown.
   package var blueprintSteps: [(title: String, body: String)] = []
   package var blueprintTradeOffs: [String] = []
+  package var blueprintFailures: [ReportedFailure] = []
 
   package init() {}
 }

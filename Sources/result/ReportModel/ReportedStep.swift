@@ -87,7 +87,6 @@ package struct ReportedStep: Sendable {
 }
 
 extension ReportedStep {
-
   package struct Action: Sendable {
     /// The problem that remains after the earlier actions, and that this one solves.
     package var remainingProblem: String?

@@ -1,9 +1,9 @@
 import Expressions
+import FactDefinitions
 import Knowledge
 import Parallel
-import SystemModel
 import SystemGraph
-import FactDefinitions
+import SystemModel
 
 /// The fields of one record type: specified fields first, then computed fields ordered by stage.
 struct RecordLayout<Context>: Sendable {

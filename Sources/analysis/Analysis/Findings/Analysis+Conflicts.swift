@@ -32,7 +32,8 @@ extension Analysis {
         derivation: Derivation(rule: rule.id, premises: []),
         accepted: risks.acceptance(rule, subject: subject.name), presumption: nil, isPressing: false
       )
-      return (rule: 0, finding: finding)
+      let presumed = presumption(ofConflictsIn: subject).map { finding.with($0) }
+      return (rule: 0, finding: presumed ?? finding)
     }
     let filter = FindingFilter(options.rules, facts: facts, knowledge: knowledge)
     let (reported, suppressed, warnings) = filter.applied(to: found)
@@ -48,6 +49,18 @@ extension Analysis {
       hidden: Set(self.findings.map(\.fingerprint)).subtracting(shown))
     return Analysis(results.selected)
   }
+
+  /// The assumption of clients in every region, if the subject has no conflict without it.
+  private func presumption(ofConflictsIn subject: Subject) -> Presumption? {
+    let own = (findings + suppressed).filter {
+      $0.subject.path == subject.path && $0.isRequirementsConflict
+    }
+    return own.allSatisfy(\.assumesClients) ? own.first?.presumption : nil
+  }
+}
+
+extension Finding {
+  var isRequirementsConflict: Bool { rule.category == "requirements-conflict" }
 }
 
 /// The findings that the report on a new system has in place of those of the analysis.

@@ -2,8 +2,8 @@ import Diagnostics
 import Expressions
 import Knowledge
 import SystemModel
-import YAMLDocument
 import Verification
+import YAMLDocument
 
 /// Runs the examples in rule files.
 ///
@@ -34,12 +34,10 @@ package struct ExampleRunner {
       let ids = Set(file.ids)
       for rule in knowledge.findings
       where ids.contains(rule.id) && (budgetCheck != nil || rule.reports != [.budget]) {
-
         run(rule, ids, &outcome)
         runPresumed(rule, &outcome)
       }
       for rule in knowledge.requirements where ids.contains(rule.id) { run(rule, &outcome) }
-
     }
     return outcome
   }

@@ -128,6 +128,17 @@ struct FindingPipeline {
     return advice.advised(remedies.withRemedies(findings, options: options))
   }
 
+  /// Gives the suppressed conflicts their options, by which the advice for a new system recognizes them.
+  func withChoices(
+    _ suppressed: [Finding], _ operations: [OperationAnalysis], _ conflicts: [FeasibilityConflict]
+  ) -> [Finding] {
+    guard suppressed.contains(where: \.isRequirementsConflict) else { return suppressed }
+    var advice = AdviceStage(
+      facts: facts, knowledge: knowledge, operations: operations, feasibilityConflicts: conflicts)
+    return advice.advised(suppressed.filter(\.isRequirementsConflict))
+      + suppressed.filter { !$0.isRequirementsConflict }
+  }
+
   /// The final requirement results. Even a suppressed finding can downgrade a result.
   func requirements(_ checked: [RequirementResult], reported: [Finding], suppressed: [Finding])
     -> Once<RequirementResults>

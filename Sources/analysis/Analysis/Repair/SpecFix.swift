@@ -1,7 +1,7 @@
-import SystemGraph
 import Diagnostics
 import Expressions
 import Knowledge
+import SystemGraph
 import SystemModel
 import YAMLDocument
 

@@ -50,7 +50,6 @@ package struct Outlines: Sendable {
   package init(_ facts: FactBase, _ knowledge: KnowledgeBase) {
     self.facts = facts
     for kind in [SubjectKind.operation, .data, .service] {
-
       for (subject, names) in zip(facts.all(kind), facts.graph.outlineKeys(of: kind)) {
         for name in names.items {
           add(name, of: subject, among: knowledge.outlines.filter { $0.subject == kind })

@@ -1,9 +1,9 @@
-import SystemModel
 import Consistency
 import Diagnostics
 import Expressions
 import Knowledge
 import Parallel
+import SystemModel
 import Verification
 
 /// One requirement of an operation or data item, with its reason.

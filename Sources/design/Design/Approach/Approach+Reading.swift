@@ -1,10 +1,9 @@
-import Expressions
-import TextFormatting
 import Analysis
 import Expressions
 import Knowledge
 import SystemGraph
 import SystemModel
+import TextFormatting
 
 extension Approach {
   /// The maximum number of subjects to examine per decision topic, and the maximum number of

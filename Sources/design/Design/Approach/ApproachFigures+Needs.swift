@@ -74,5 +74,4 @@ extension ApproachFigures {
     }
     return regions.count > 1 ? trips.max() : nil
   }
-
 }

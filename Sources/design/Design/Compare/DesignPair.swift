@@ -7,7 +7,6 @@ import YAMLDocument
 
 /// Two designs to compare.
 package struct DesignPair: Sendable {
-
   package let old: ComparedDesign
   package let new: ComparedDesign
   /// The noun phrases for the designs, such as `the old design`.
@@ -25,7 +24,6 @@ package struct DesignPair: Sendable {
     self.titles = titles
     self.isSameSpec = isSameSpec
   }
-
 }
 
 extension ComparedDesign {

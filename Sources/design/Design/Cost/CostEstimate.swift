@@ -89,7 +89,6 @@ package struct CostEstimate: Sendable {
     let (low, high) = range(dollars)
     return high < 10 ? "under $10" : "\(lead)\(dollarText(low)) to \(dollarText(high))"
   }
-
 }
 
 extension SystemDescription {

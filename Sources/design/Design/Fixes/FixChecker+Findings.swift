@@ -46,5 +46,4 @@ extension FixChecker {
 
   /// The most findings whose decisions are checked.
   private static let decisionLimit = 20
-
 }

@@ -1,9 +1,9 @@
-import TextFormatting
 import Analysis
 import Knowledge
 import Parallel
 import SystemGraph
 import SystemModel
+import TextFormatting
 import Verification
 
 /// Decides whether a fix may be shown or applied. In a full analysis of the edited spec, its finding

@@ -68,6 +68,9 @@ package struct Proposal: Sendable {
   /// - Complexity: The first call runs a few analyses for each kind of store.
   package var target: TargetDesign? { lazyTarget.value }
 
+  /// Whether a conflict is not accepted, and does not rest on an assumption.
+  package var hasConfirmedConflict: Bool { conflicts.contains { !$0.isAccepted && !$0.isPresumed } }
+
   /// The confirmed findings on the steps, guards and stores that the spec declares.
   package var declaredFindings: [Finding] {
     spec.findings.filter { !conflicts.contains(identical: $0) }
@@ -77,6 +80,13 @@ package struct Proposal: Sendable {
   package var unfitProducts: [StoreProduct] {
     spec.description.namesProduct
       ? target?.products.filter { $0.isRequested && !$0.works } ?? [] : []
+  }
+
+  /// The required products that suit no store of the advice, such as a cache.
+  package var unusedProducts: [String] {
+    (spec.description.constraints?.value.required.values ?? []).filter {
+      target?.analysis.stores(using: $0).isEmpty == true
+    }
   }
 }
 

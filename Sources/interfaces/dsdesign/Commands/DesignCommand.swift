@@ -87,7 +87,8 @@ struct DesignCommand: ParsableCommand {
     }
     Terminal.printError(Terminal.formattedForTerminal(design.notes.markdown))
     let isSerious =
-      !design.relaxed.isEmpty || design.target.products.contains { $0.isRequested && !$0.works }
+      design.sections.hasConfirmedConflict
+      || design.target.products.contains { $0.isRequested && !$0.works }
       || design.sections.unexpectedFindings.contains { $0.rule.severity >= .high && !$0.isPresumed }
     if isSerious || !design.obstacles.isEmpty || !design.unmetRequests.isEmpty { throw ExitCode(1) }
   }

@@ -1,9 +1,9 @@
-import SystemGraph
 import Adviser
 import Algorithms
 import Knowledge
 import Markup
 import ReportModel
+import SystemGraph
 import SystemModel
 import TextFormatting
 
@@ -112,7 +112,6 @@ package struct AdviceReport: Sendable {
         return [members.map(\.name).joined(separator: ", "), status.rawValue, text]
       }
     }
-
   }
 
   /// The steps in the order of the tables, with those of the asked question first.

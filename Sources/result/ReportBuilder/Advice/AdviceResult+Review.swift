@@ -1,10 +1,10 @@
-import SystemGraph
 import Adviser
 import Analysis
 import Design
 import Markup
 import Parallel
 import ReportModel
+import SystemGraph
 import TextFormatting
 
 extension AdviceResult {
@@ -26,6 +26,8 @@ extension AdviceResult {
       keys.isEmpty ? nil : "Settle the open choices by stating \(Phrasing.joined(keys)).",
       fixes.isEmpty ? nil : "Fix \(fixes.map(\.label).phrase()).",
       proposal.unfitProducts.isEmpty ? nil : "Change the product that cannot work as advised.",
+      builder.report.missedBlueprintNeeds.isEmpty
+        ? nil : "Relax what a blueprint does not meet, or change the figures behind it.",
       open.isEmpty
         ? nil
         : "Design for \(Phrasing.subjects(open, limit: 5) { $0 }), which the advice does not address.",

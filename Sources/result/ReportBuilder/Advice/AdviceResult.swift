@@ -1,4 +1,3 @@
-import SystemGraph
 import Adviser
 import Analysis
 import Design
@@ -7,6 +6,7 @@ import Knowledge
 import Markup
 import Parallel
 import ReportModel
+import SystemGraph
 import SystemModel
 import TextFormatting
 
@@ -64,6 +64,15 @@ struct AdviceResult: Sendable {
     let gaps = SpecGaps(analysis: spec)
     sections.context += (blueprints?.context ?? []) + gaps.interpretation
     sections.reasons += proposal.unfitProducts.map(\.sentence)
+    sections.reasons += [proposal.unusedProductsNote].compactMap(\.self)
+    sections.requirements.insert(
+      contentsOf: builder.report.missedBlueprintNeeds.map {
+        [
+          "\(MarkdownText.code($0.key)) of \(MarkdownText.code($0.path[1]))",
+          ReportedRequirement.Status.notMet.label, $0.conclusion.sentence,
+        ]
+      }, at: 0)
+    sections.blueprintFailures = blueprints?.failures ?? []
     sections.blueprintSteps = blueprints?.steps ?? []
     sections.blueprintTradeOffs = blueprints?.tradeOffs ?? []
     let command = MarkdownText.code("dsdesign design \(builder.report.fileArguments)")
@@ -104,10 +113,11 @@ struct AdviceResult: Sendable {
   }
 
   private var status: ReportedVerdict.Status {
-    guard openConflicts.isEmpty, seriousFindings.isEmpty, proposal.unfitProducts.isEmpty else {
-      return .notReady
-    }
-    return forks.isEmpty && SpecGaps(analysis: spec).instruction == nil ? .recommended : .incomplete
+    guard !proposal.hasConfirmedConflict, seriousFindings.isEmpty, proposal.unfitProducts.isEmpty,
+      builder.report.missedBlueprintNeeds.isEmpty, spec.blueprintErrors.isEmpty
+    else { return .notReady }
+    let isSettled = forks.isEmpty && openConflicts.isEmpty
+    return isSettled && SpecGaps(analysis: spec).instruction == nil ? .recommended : .incomplete
   }
 
   private var headline: Headline {
@@ -128,7 +138,8 @@ struct AdviceResult: Sendable {
     ]
     return Headline(
       system: name, conclusion: English.lowercasingFirst(String(leads[0].trimmingSuffix("."))),
-      reasons: leads.dropFirst() + warnings.compactMap(\.self))
+      reasons: leads.dropFirst() + warnings.compactMap(\.self) + builder.report.blueprintShortfalls
+        + spec.blueprintErrorSentences.map(MarkdownText.inline))
   }
 
   // MARK: Values for programs
@@ -158,8 +169,13 @@ struct AdviceResult: Sendable {
           : texts.joined(separator: status == .notMet ? " " : "; "),
         status: status)
     }
+    let ofBlueprints = builder.report.missedBlueprintNeeds.map {
+      ReportedRequirement(
+        path: $0.path, text: MarkdownText.code($0.text), reason: $0.conclusion.sentence,
+        status: .notMet)
+    }
     return ReportedRequirement.Status.allCases.reversed().flatMap { status in
-      all.filter { $0.status == status }
+      (all + ofBlueprints).filter { $0.status == status }
     }
   }
 
@@ -167,7 +183,9 @@ struct AdviceResult: Sendable {
     func texts(_ paragraph: Paragraph) -> [String] {
       advice.passages(paragraph, of: [decision]).map(\.text)
     }
-    guard let title = texts(.answer).first else { return nil }
+    // An open choice is listed even without an answer of its own, because it keeps the advice incomplete.
+    let openTitle = decision.fork.map { _ in MarkdownText.fragment(decision.choice.title) }
+    guard let title = texts(.answer).first ?? openTitle else { return nil }
     var reported = ReportedApproach.Decision(
       aspect: decision.question, topic: decision.topic, option: decision.option, title: title,
       subjects: decision.subjects)

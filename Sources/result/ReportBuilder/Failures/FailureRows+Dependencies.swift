@@ -20,6 +20,19 @@ extension FailureRows {
       + NumbersSections(analysis: analysis).amplifiedFaults
   }
 
+  /// The rows whose texts come from blueprints alone.
+  var ofBlueprints: [ReportedFailure] {
+    let callees = graph.services.filter { service in
+      !service.callers.isEmpty
+        && service.callers.allSatisfy { caller in
+          analysis.blueprints.owning(caller.name).flatMap {
+            $0.fit == .outline ? nil : $0.entry(in: $0.text.outages, for: caller.name)
+          } != nil
+        }
+    }
+    return callees.prefix(ReportResult.rowLimit).map(row) + blueprintParts
+  }
+
   private var caches: [ReportedFailure] {
     graph.stores.filter { $0.isCache && !$0.isInProcess }.prefix(ReportResult.rowLimit).map {
       cache in

@@ -19,5 +19,4 @@ extension DesignPair {
       problems: design.problems, latencies: design.latencies,
       cost: design.isPriced ? design.cost.json : .null)
   }
-
 }

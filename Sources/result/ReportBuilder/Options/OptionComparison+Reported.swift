@@ -190,7 +190,7 @@ extension OptionComparison {
         ? "Node, zone and region failures are compared only for stores that declare their `replicas`."
         : nil,
       hasConflictingPriorities ? "The `priorities` differ, so they decide nothing." : nil,
-      source.hasUnequalServers
+      source.hasUnequalServers && source.designs.allSatisfy(\.isPriced)
         ? "The prices leave out the application's servers. To include them, declare the `services` in every spec."
         : nil,
       source.comparesOutages

@@ -85,5 +85,4 @@ extension ResultBuilder {
     }
     return curves
   }
-
 }

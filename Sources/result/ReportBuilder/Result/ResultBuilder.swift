@@ -64,7 +64,6 @@ final class ResultBuilder: Sendable {
     lazyProse = Once { Prose(report.analysis) }
     lazySections = Once { TargetSections(report) }
     lazySteps = Once {
-
       let count = report.steps.major.count
       return switch detail {
       case .full: problems.value

@@ -84,5 +84,4 @@ extension ReviewBuilder {
       unique(drills).map { "\(Phrasing.capitalized($0))." } + tests.map { "Test that \($0)." }
     return content
   }
-
 }

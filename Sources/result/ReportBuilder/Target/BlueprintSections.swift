@@ -2,6 +2,7 @@ import Analysis
 import Blueprints
 import Design
 import Markup
+import ReportModel
 import SystemGraph
 import SystemModel
 import TextFormatting
@@ -162,8 +163,18 @@ struct BlueprintSections {
   }
 
   private var preparations: String {
-    MarkdownText.bullets(unique(built.flatMap(\.text.preparations)))
+    let sessions = built.contains { $0.fit == .tested } ? Self.testedConditions : []
+    return MarkdownText.bullets(unique(built.flatMap(\.text.preparations)) + sessions)
   }
+
+  /// What the tests of every blueprint take for granted.
+  private static let testedConditions = [
+    "Run the blueprints' transactions at READ COMMITTED, and make no call inside one. Set `statement_timeout`, `idle_in_transaction_session_timeout` and `tcp_user_timeout` to 5 s, so that a frozen process cannot keep its locks.",
+    "Run each job on at least two instances. Check that the caller owns the rows that a request names.",
+  ]
+
+  /// What the failure of a callee or of a worker does to the blueprints' operations.
+  var failures: [ReportedFailure] { FailureRows(target.analysis).ofBlueprints }
 
   /// Requests to confirm the defaults and assumptions of the blueprints.
   var questions: [String] {
@@ -200,5 +211,14 @@ extension BlueprintDesign {
   /// Looks up an operation in a table whose keys omit the prefix of the blueprint instance.
   func entry(in table: [String: String], for operation: String) -> String? {
     table[String(operation.dropFirst(name.count + 1))]
+  }
+}
+
+extension Analysis {
+  /// The errors in the templates of the spec's blueprints, as plain text.
+  package var blueprintErrorSentences: [String] {
+    blueprintErrors.map {
+      "A blueprint has an error in \($0.location?.file.name ?? $0.fileName ?? ""): \($0.message)."
+    }
   }
 }

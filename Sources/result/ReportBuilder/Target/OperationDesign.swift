@@ -1,7 +1,7 @@
-import Knowledge
 import Analysis
 import Consistency
 import Design
+import Knowledge
 import Markup
 import ReportModel
 import SystemGraph

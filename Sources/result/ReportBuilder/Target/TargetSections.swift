@@ -62,6 +62,13 @@ package struct TargetSections: Sendable {
   /// A sentence for each kind of new store, with its product.
   package var products: [String] { target.products.map(\.sentence) }
 
+  package var hasConfirmedConflict: Bool { report.proposal?.hasConfirmedConflict == true }
+
+  /// A sentence for each need that a blueprint of the advice does not meet.
+  package var blueprintShortfalls: [String] { target.isProposal ? report.blueprintShortfalls : [] }
+
+  package var unusedProducts: String? { report.proposal?.unusedProductsNote }
+
   /// The findings of medium or higher severity on the target that its report does not already state.
   package var unexpectedFindings: [Finding] {
     guard let advice = report.proposal?.advice else { return target.openFindings }
@@ -123,6 +130,16 @@ package struct TargetSections: Sendable {
     return
       "\(MarkdownText.code("dsdesign design \(report.fileArguments)")) prints the target spec, or SQL with `--format sql`."
       + (target.keepsLayout ? "" : " It cannot keep the aliases, comments and layout of your file.")
+  }
+}
+
+extension Proposal {
+  /// A sentence on the required products that the advice does not use.
+  var unusedProductsNote: String? {
+    let names = unusedProducts.map(MarkdownText.code)
+    guard !names.isEmpty else { return nil }
+    return
+      "The spec requires \(English.list(names)), which no advised store can use. Decide yourself where \(names.count == 1 ? "it fits" : "they fit")."
   }
 }
 

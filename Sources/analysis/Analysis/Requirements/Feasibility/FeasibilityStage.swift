@@ -1,10 +1,10 @@
-import Knowledge
 import Consistency
 import FactDefinitions
+import Knowledge
 import Parallel
 import Quantities
-import SystemModel
 import SystemGraph
+import SystemModel
 
 /// Checks each operation's specified and inferred requirements against what the topology allows.
 struct FeasibilityStage {

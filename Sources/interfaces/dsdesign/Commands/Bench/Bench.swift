@@ -1,13 +1,13 @@
 import Analysis
 import ArgumentParser
-import ReportBuilder
 import Benchmarks
+import Calculators
+import DSDesignKit
 import Diagnostics
 import Evidence
-import SystemModel
+import ReportBuilder
 import SystemIO
-import DSDesignKit
-import Calculators
+import SystemModel
 
 struct Bench: ParsableCommand {
   static let configuration = CommandConfiguration(
