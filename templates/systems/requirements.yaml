@@ -1,15 +1,15 @@
-# A new system, described only by what it must do. `dsdesign analyze` proposes an architecture for it, and
-# `dsdesign design` prints the complete spec.
+# A new system, described only by what it must do. `dsdesign analyze` advises how to build it, and
+# `dsdesign design` writes that advice as a complete spec.
 dsdesign: 1
 system:
   name: Ticket sales
   summary: Sells seats for events, and must never sell a seat twice.
   stage: greenfield
-  scale: {peak_rate: 5k/s, data_size: 200GB, growth: 1.5x/year}
+  scale: {peak_rate: 5k/s, data_size: 200GB}
 
-# If requirements conflict, the design gives up the last of these first.
+# If requirements conflict, the advice gives up the last of these first.
 priorities: [correctness, availability, simplicity, latency]
-team: {engineers: 8, operators: 1, skills: {postgresql: working, saga: none}}
+team: {engineers: 8, skills: {postgresql: working, raft: none}}
 requirements: {availability: 99.9%, data_loss: none, survive: zone}
 
 topology:
