@@ -173,7 +173,7 @@ let testTargets: [Target] = [
     "Tests/interfaces",
     executable("fuzz", ["DSDesignKit"], in: "Fuzz"),
     tests("DSDesignKit", ["SchemaChecking"]),
-    tests("Coherence", of: "DSDesignKit", ["GeneratedSpecs"]),
+    tests("Coherence", of: "DSDesignKit", ["GeneratedSpecs", "SchemaChecking"]),
     tests("Command", of: "dsdesign")),
 ].flatMap { $0 }
 

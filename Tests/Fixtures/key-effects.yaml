@@ -500,3 +500,11 @@
   operations:
     buy: {publishes: {Bought: {to: bus}}}
     ship: {consumes: {Bought: {from: bus}}, idempotent: true}
+
+# The priorities settle a conflict.
+- priorities: [availability]
+  topology: {regions: {north: [a, b], south: [a]}}
+  stores: {db: {product: etcd, replicas: [north/a, north/b, south/a]}}
+  data: {page: {store: db, class: content}}
+  operations:
+    use: {reads: [page], from: [north, south], requirements: {consistency: linearizable, on_partition: continue}}

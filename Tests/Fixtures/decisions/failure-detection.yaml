@@ -1,6 +1,6 @@
 # A detector that fails over sooner than the longest process pause.
 dsdesign: 1
-system: {name: Gateway}
+system: {name: Gateway, stage: production}
 requirements: {recovery_time: 2m}
 topology:
   regions: {east: {zones: [a, b, c]}}

@@ -1,4 +1,4 @@
-# Time partitions, and each kind of query.
+# Each kind of query, on large tables.
 dsdesign: 1
 system: {name: Large tables, stage: greenfield}
 constraints: {required: [postgresql]}

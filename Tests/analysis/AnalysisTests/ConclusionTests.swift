@@ -110,18 +110,6 @@ import Testing
     let knowledge = try minimalKnowledge([
       "findings/a.yaml": findingRule(
         "late", for: .coordination, when: "coordination.fencing == 'none'", severity: .high),
-      "decisions/a.yaml": """
-      topic: holder
-      for: coordination
-      asks: "Who holds {coordination.name}?"
-      options:
-        one: {title: One, summary: One holds it.}
-        many:
-          title: Many
-          summary: Many hold it.
-          supported: [{if: coordination.fencing == 'token', strength: strong, why: Late ones stop.}]
-      examples: [{system: {}, chooses: {}}]
-      """,
       "questions.yaml":
         "coordination.fencing: \"Is a stale holder of {coordination.name} stopped?\"",
     ])
@@ -131,7 +119,6 @@ import Testing
     #expect(question.asks == "Is a stale holder of job stopped?")
     #expect(question.answers.map(\.values) == [["none"], ["token"]])
     #expect(question.answers.map { $0.reveals.map(\.id) } == [["late"], []])
-    #expect(question.answers.map { $0.changes.map(\.option.id) } == [[], ["many"]])
   }
 
   @Test func `a question about a computed fact names the field that determines it`() throws {

@@ -47,13 +47,12 @@ import Testing
       decides: partition
       for: operation
       asks: What?
-      examples: [{system: {}, chooses: {}}]
       options:
-        cp: {title: Wait, summary: It waits.}
-        ap:
-          title: Go on
-          summary: It continues.
-          supported: [{if: operation.commutative, strength: strong, why: Any order will do.}]
+        cp:
+          title: Wait
+          summary: It waits.
+          excluded: [{if: operation.commutative, why: Any order will do.}]
+        ap: {title: Go on, summary: It continues.}
       """
     let rule = Self.conflict.replacing(
       "favours: correctness", with: "favours: correctness, stance: cp"
@@ -61,7 +60,7 @@ import Testing
     .replacing("favours: availability", with: "favours: availability, stance: ap")
     let analysis = try analyze(
       "operations: {pay: {commutative: \(isCommutative)}}",
-      with: minimalKnowledge(["findings/a.yaml": rule, "decisions/a.yaml": decision]))
+      with: minimalKnowledge(["findings/a.yaml": rule, "approaches/a.yaml": decision]))
     let conflict = try #require(analysis.conflicts.first)
     #expect(conflict.settled.map { conflict.relaxations[$0].text.text } == way)
     #expect(conflict.settledBy == "cut")

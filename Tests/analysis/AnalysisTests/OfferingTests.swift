@@ -29,7 +29,7 @@ import YAMLDocument
       let stated = offering.layouts.values.joined().flatMap { entry -> [YAMLValue.Entry] in
         if entry.key == "settings", case .map(let settings) = entry.value { settings } else { [] }
       }
-      for entry in stated + offering.staleSettings {
+      for entry in stated {
         let setting = try #require(product.setting(named: entry.key), "\(product.id) \(entry.key)")
         guard case .text(let value) = entry.value, !setting.values.isEmpty else { continue }
         #expect(setting.values.contains(setting.canonical(value)), "\(product.id) \(entry.key)")

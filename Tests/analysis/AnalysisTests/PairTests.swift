@@ -34,8 +34,13 @@ import Testing
   }
 
   private static func decisions(_ analysis: Analysis) -> [String: String] {
-    let pairs = analysis.decisions.map {
-      ("\($0.topic.id) \($0.subject.name)", $0.option.id + ($0.isKept ? " (kept)" : ""))
+    let pairs = analysis.approachChoices.compactMap { choice in
+      choice.current.map {
+        (
+          "\(choice.topic.id) \(choice.subject.name)",
+          $0.id + (choice.allows($0) ? "" : " (ruled out)")
+        )
+      }
     }
     return Dictionary(pairs) { first, _ in first }
   }

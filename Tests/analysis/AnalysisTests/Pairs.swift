@@ -3,8 +3,8 @@ import Testing
 /// Two systems that differ in one fact, and the resulting differences.
 ///
 /// Each line of `differs` starts with `-` or `+` for a finding (rule and subject) that disappears
-/// or appears, or with `~` for a decision (topic and subject) followed by the old and new
-/// recommendations. *(kept)* marks a recommendation that the design already follows.
+/// or appears, or with `~` for a decision (topic and subject) followed by the options that the
+/// two systems use.
 struct Pair: Sendable, CustomTestStringConvertible {
   let fact: String
   let base: String
@@ -161,12 +161,13 @@ extension Pair {
     Pair(
       "failover fencing", orders,
       "fencing: stonith", "fencing: none",
-      "+ unfenced-automatic-failover db", "~ cap-stance place: cp (kept) -> cp"),
+      "+ unfenced-automatic-failover db",
+      "~ cap-stance place: cp -> both-sides-by-accident (ruled out)"),
     Pair(
       "sync or async replication", orders,
       "synchronous_standby_names: \"\"", "synchronous_standby_names: \"s1\"",
       "- failover-loses-last-writes db",
-      "~ replication db: sync-standbys -> sync-standbys (kept)"),
+      "~ replication db: async-standby (ruled out) -> sync-standbys"),
     Pair(
       "automatic or manual failover", orders,
       "mode: automatic", "mode: manual",
@@ -175,8 +176,7 @@ extension Pair {
       "class of one data item", orders,
       "class: order", "class: content",
       "- failover-loses-last-writes db",
-      "~ backup db: point-in-time-apart -> copies-apart",
-      "~ replication db: sync-standbys -> async-standby (kept)"),
+      "~ replication db: async-standby (ruled out) -> async-standby"),
     Pair(
       "partition preference",
       """
@@ -187,7 +187,7 @@ extension Pair {
       operations: {edit: {writes: [note], requirements: {on_partition: continue}}}
       """,
       "on_partition: continue", "on_partition: refuse",
-      "- partition-behavior-not-met edit", "~ cap-stance edit: ap -> cp (kept)"),
+      "- partition-behavior-not-met edit"),
     Pair(
       "replica count",
       """
@@ -198,8 +198,7 @@ extension Pair {
       """,
       "[r/a, r/b, r/c]", "[r/a, r/b]",
       "+ quorum-lost-with-one-zone db",
-      "+ two-voters-need-both db",
-      "~ voter-placement db: three-voters (kept) -> three-voters"),
+      "+ two-voters-need-both db"),
     Pair(
       "zone of one replica",
       """
@@ -209,8 +208,7 @@ extension Pair {
       operations: {set: {writes: [flag], requirements: {survive: zone}}}
       """,
       "[r/a, r/b, r/c]", "[r/a, r/b, r/a]",
-      "+ quorum-lost-with-one-zone db",
-      "~ voter-placement db: three-voters (kept) -> three-voters"),
+      "+ quorum-lost-with-one-zone db"),
     Pair(
       "four voters instead of three",
       """
@@ -220,8 +218,7 @@ extension Pair {
       operations: {set: {writes: [flag]}}
       """,
       "[r/a, r/b, r/c]", "[r/a, r/b, r/c, r/a]",
-      "+ even-number-of-voters db",
-      "~ voter-placement db: three-voters (kept) -> three-voters"),
+      "+ even-number-of-voters db"),
     Pair(
       "trust",
       """
@@ -241,14 +238,14 @@ extension Pair {
       operations: {append: {writes: [entry]}}
       """,
       "fault_model: crash", "fault_model: byzantine",
-      "+ lying-nodes-break-a-crash-protocol db", "~ consensus db: none -> pbft",
-      "~ replication db: consensus (kept) -> byzantine",
-      "~ voter-placement db: three-voters (kept) -> none"),
+      "+ lying-nodes-break-a-crash-protocol db",
+      "~ consensus db: none -> existing-raft (ruled out)",
+      "~ replication db: consensus -> consensus (ruled out)"),
     Pair(
       "lock fencing", lock,
       "fencing: token", "fencing: none",
       "+ lock-without-fencing scheduler",
-      "~ leader-election scheduler: lease-with-token (kept) -> lease-with-token"),
+      "~ leader-election scheduler: lease-with-token -> unchecked-lease (ruled out)"),
     Pair(
       "longest pause beyond the lease",
       """
@@ -271,9 +268,8 @@ extension Pair {
       "lock in a store that can lose it", lock,
       "product: zookeeper", "product: redis",
       "+ lock-store-forgets-grants scheduler",
-      "~ consensus zk: existing-raft (kept) -> none",
-      "~ leader-election scheduler: lease-with-token (kept) -> database-row",
-      "~ voter-placement zk: three-voters (kept) -> none"),
+      "~ consensus zk: existing-raft -> none",
+      "~ leader-election scheduler: lease-with-token -> none"),
     Pair(
       "purpose of a lock",
       """
@@ -288,7 +284,7 @@ extension Pair {
       """,
       "purpose: leader-election", "purpose: efficiency",
       "- lock-without-fencing scheduler",
-      "~ leader-election scheduler: lease-with-token -> efficiency-lock (kept)"),
+      "~ leader-election scheduler: unchecked-lease (ruled out) -> efficiency-lock"),
     Pair(
       "timeout below the callee's latency", call,
       "timeout: 2s", "timeout: 500ms",
@@ -296,11 +292,11 @@ extension Pair {
     Pair(
       "retry backoff", call,
       "backoff: exponential", "backoff: none",
-      "+ retries-without-backoff pay", "~ retries pay: bounded-backoff (kept) -> bounded-backoff"),
+      "+ retries-without-backoff pay"),
     Pair(
       "idempotency key", call,
       "idempotency_key: payment", "idempotent: false",
-      "+ effect-retried-without-a-key pay", "~ retries pay: bounded-backoff (kept) -> no-retry"),
+      "+ effect-retried-without-a-key pay"),
     Pair(
       "callee's support for idempotency keys", call,
       "idempotency_keys: true", "idempotency_keys: false",
@@ -332,12 +328,12 @@ extension Pair {
       "event publishing", events,
       "via: outbox", "via: dual-write",
       "+ event-beside-the-write place",
-      "~ event-publishing place: outbox-polling (kept) -> outbox-polling"),
+      "~ event-publishing place: outbox-polling -> dual-write (ruled out)"),
     Pair(
       "broker acknowledgments", log,
       "acks: all", "acks: \"1\"",
       "+ failover-loses-last-writes log",
-      "~ replication log: in-sync-set (kept) -> in-sync-set"),
+      "~ replication log: in-sync-set -> async-standby (ruled out)"),
     Pair(
       "minimum in-sync replicas", log,
       "min.insync.replicas: 2", "min.insync.replicas: 1",
@@ -345,8 +341,7 @@ extension Pair {
     Pair(
       "dead letters", events,
       "dead_letter: true", "dead_letter: false",
-      "+ failing-message-never-set-aside ship",
-      "~ dead-letters ship: set-aside (kept) -> set-aside"),
+      "+ failing-message-never-set-aside ship"),
     Pair(
       "order of consumption",
       """
@@ -371,8 +366,8 @@ extension Pair {
     Pair(
       "backups not isolated", backups,
       "isolated: true", "isolated: false",
-      "+ backup-within-reach db", "+ only-copies-in-one-disaster-area db",
-      "~ backup db: point-in-time-apart (kept) -> point-in-time-apart"),
+      "+ backup-within-reach db",
+      "+ only-copies-in-one-disaster-area db"),
     Pair(
       "restore time",
       """
@@ -396,8 +391,7 @@ extension Pair {
       operations: {save: {writes: [doc], requirements: {data_loss: 5m}}}
       """,
       "point_in_time: true", "point_in_time: false",
-      "+ backup-too-rare db",
-      "~ backup db: point-in-time-apart (kept) -> point-in-time-apart"),
+      "+ backup-too-rare db"),
     Pair(
       "clock synchronization",
       """
@@ -442,12 +436,11 @@ extension Pair {
       """,
       "reads_from: leader", "reads_from: follower",
       "+ decides-from-a-replica take",
-      "~ consistency-model take: linearizable (kept) -> linearizable"),
+      "~ consistency-model take: none -> consistent-prefix (ruled out)"),
     Pair(
       "guard of a read-then-write", stock,
       "guard: row-lock", "guard: none",
-      "+ check-then-act-unguarded take",
-      "~ concurrency-guard take: row-lock (kept) -> conditional-write"),
+      "+ check-then-act-unguarded take"),
     Pair(
       "read target and stated session",
       """
@@ -460,13 +453,11 @@ extension Pair {
       """,
       "reads_from: leader", "reads_from: follower",
       "+ own-edit-vanishes view",
-      "~ consistency-model view: eventual-with-session (kept) -> eventual-with-session",
-      "~ read-path view: leader (kept) -> near-with-position"),
+      "~ consistency-model view: none -> eventual (ruled out)"),
     Pair(
       "cache invalidation", cache,
       "invalidation: before-ack", "invalidation: ttl",
-      "+ cache-outlives-staleness hot",
-      "~ caching hot: invalidate-before-ack (kept) -> expiry"),
+      "+ cache-outlives-staleness hot"),
     Pair(
       "coalesced cache misses", cache,
       "coalesces_misses: true", "coalesces_misses: false",
@@ -498,8 +489,7 @@ extension Pair {
     Pair(
       "scope of a change", change,
       "scope: canary", "scope: global",
-      "+ change-reaches-all-regions-at-once rules",
-      "~ rollout rules: canary-then-waves (kept) -> canary-then-waves"),
+      "+ change-reaches-all-regions-at-once rules"),
     Pair(
       "check of a change",
       """
@@ -552,7 +542,7 @@ extension Pair {
       "two-phase commit with an external service", saga,
       "saga-orchestration", "2pc",
       "+ two-phase-commit-with-outsider buy",
-      "~ transaction-pattern buy: saga-orchestration (kept) -> retry-forward"),
+      "~ transaction-pattern buy: saga-orchestration -> two-phase-commit (ruled out)"),
     Pair(
       "conflict rule of a set",
       """
@@ -563,8 +553,9 @@ extension Pair {
       operations: {add: {writes: [cart], from: [us, eu]}}
       """,
       "conflict: merge", "conflict: last-writer-wins",
-      "+ last-writer-drops-members cart", "~ conflict-handling cart: or-set (kept) -> or-set",
-      "~ consistency-model add: strong-eventual (kept) -> strong-eventual"),
+      "+ last-writer-drops-members cart",
+      "~ conflict-handling cart: or-set -> last-writer-wins-hlc (ruled out)",
+      "~ consistency-model add: none -> eventual (ruled out)"),
     Pair(
       "missed heartbeats", detection,
       "missed: 5", "missed: 1",
@@ -583,7 +574,7 @@ extension Pair {
       "quorum_of_observers: true", "quorum_of_observers: false",
       "+ pair-can-shoot-each-other db",
       "+ two-voters-without-a-tie-breaker db",
-      "~ failure-detection watch: quorum-of-observers (kept) -> quorum-of-observers"),
+      "~ failure-detection watch: quorum-of-observers -> fixed-heartbeat"),
     Pair(
       "longest pause versus detection time",
       """
@@ -609,8 +600,8 @@ extension Pair {
         on_suspect: failover, observers: 3, quorum_of_observers: true}}
       """,
       "recovery_time: 2m", "recovery_time: 5s",
-      "+ detection-slower-than-recovery-time watch", "+ failover-slower-than-recovery-time db",
-      "~ replication db: sync-standbys (kept) -> consensus"),
+      "+ detection-slower-than-recovery-time watch",
+      "+ failover-slower-than-recovery-time db"),
     Pair(
       "isolation level",
       """
@@ -692,7 +683,7 @@ extension Pair {
       """,
       "survive: power-loss", "survive: zone",
       "+ single-node-must-survive db",
-      "~ replication db: backup-only (kept) -> async-standby"),
+      "~ replication db: backup-only -> backup-only (ruled out)"),
     Pair(
       "checksums",
       """
@@ -715,8 +706,7 @@ extension Pair {
       """,
       "data_loss: none", "data_loss: 1h",
       "- async-failover-loses-writes db",
-      "~ backup db: point-in-time-apart -> copies-apart",
-      "~ replication db: sync-standbys -> async-standby (kept)"),
+      "~ replication db: async-standby (ruled out) -> async-standby"),
     Pair(
       "regions that call an operation",
       """
@@ -739,44 +729,7 @@ extension Pair {
       """,
       "ordering_by: sequence", "ordering_by: wall-clock",
       "+ events-ordered-by-wall-clock append",
-      "~ clocks-and-ordering append: sequence (kept) -> sequence"),
-    Pair(
-      "order of messages that can fail",
-      """
-      topology: {regions: {r: {zones: [a]}}}
-      stores:
-        q: {product: rabbitmq, role: broker, replicas: [r/a]}
-        db: {product: postgresql, replicas: [r/a]}
-      data: {note: {store: db, class: content}}
-      operations: {keep: {writes: [note], idempotent: true, consumes: {Noted: {from: q,
-        delivery: at-least-once, ordering: none, dead_letter: true}}}}
-      """,
-      "ordering: none", "ordering: per-key",
-      "~ clocks-and-ordering keep: none -> sequence",
-      "~ dead-letters keep: set-aside (kept) -> park-the-key"),
-    Pair(
-      "region that reads come from",
-      """
-      topology: {regions: {us: {zones: [a, b, c]}, eu: {zones: [a]}},
-        links: [{between: [us, eu], rtt: 76ms}]}
-      stores: {db: {product: postgresql, settings: {synchronous_standby_names: s1},
-        replicas: [us/a, us/b, eu/a]}}
-      data: {page: {store: db, class: content}}
-      operations: {view: {reads: [page], reads_from: leader, from: [us]}}
-      """,
-      "from: [us]", "from: [eu]",
-      "~ read-path view: leader (kept) -> near"),
-    Pair(
-      "subject of a change",
-      """
-      topology: {regions: {r: {zones: [a, b, c]}}}
-      services: {front: {runs_in: [r/a, r/b, r/c], instances: 6, diverse: true}}
-      operations: {view: {service: front}}
-      changes: {next: {of: code, affects: [front], scope: canary, validated: true, rollback: true,
-        mixed_versions: compatible}}
-      """,
-      "of: code", "of: schema",
-      "~ rollout next: canary-then-waves (kept) -> expand-migrate-contract"),
+      "~ clocks-and-ordering append: sequence -> wall-clock"),
     Pair(
       "zones of the voters",
       """
@@ -786,29 +739,7 @@ extension Pair {
       operations: {set: {writes: [flag], requirements: {tolerate_faults: 1}}}
       """,
       "tolerate_faults: 1", "tolerate_faults: 2",
-      "+ fewer-replicas-than-faults-need kv",
-      "~ voter-placement kv: three-voters (kept) -> five-voters"),
-    Pair(
-      "whether an effect commutes",
-      """
-      topology: {regions: {r: {zones: [a, b, c]}}}
-      stores: {db: {product: postgresql, settings: {synchronous_standby_names: s1},
-        replicas: [r/a, r/b]}}
-      data: {likes: {store: db, class: counter, type: counter}}
-      operations: {like: {reads: [likes], writes: [likes], reads_from: leader,
-        commutative: true}}
-      """,
-      "commutative: true", "commutative: false",
-      "~ concurrency-guard like: one-statement -> conditional-write"),
-    Pair(
-      "owner of a called service",
-      """
-      topology: {regions: {r: {zones: [a, b, c]}}}
-      services: {stock: {external: false, instances: 3, latency: {p50: 10ms, p99: 50ms}}}
-      operations: {show: {calls: [stock], timeout: 1s, idempotent: true}}
-      """,
-      "external: false", "external: true",
-      "~ slow-callee show: deadline -> breaker"),
+      "+ fewer-replicas-than-faults-need kv"),
     Pair(
       "write rate",
       """
@@ -819,7 +750,8 @@ extension Pair {
       operations: {take: {writes: [event], rate: 400/s}}
       """,
       "400/s", "60000/s",
-      "+ load-above-capacity db", "~ sharding db: none -> by-hash"),
+      "+ load-above-capacity db",
+      "~ sharding db: none -> one-whole (ruled out)"),
     Pair(
       "atomicity",
       """
@@ -834,6 +766,6 @@ extension Pair {
       "atomicity: none", "atomicity: all-or-nothing",
       "+ all-or-nothing-over-several-stores move",
       "+ half-done-operation-forgotten move",
-      "~ transaction-pattern move: step-after-step (kept) -> saga-orchestration"),
+      "~ transaction-pattern move: step-after-step -> step-after-step (ruled out)"),
   ]
 }

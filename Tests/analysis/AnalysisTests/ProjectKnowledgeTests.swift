@@ -28,8 +28,8 @@ import YAMLDocument
   }
 
   @Test func `each report-wide question is decided by exactly one topic`() {
-    for matter in DecisionTopic.DecidedAspect.allCases {
-      let topics = ProjectKnowledge.base.decisions.filter { $0.decides == matter }
+    for matter in ApproachTopic.DecidedAspect.allCases {
+      let topics = ProjectKnowledge.base.approaches.filter { $0.decides == matter }
       #expect(topics.count == 1, "\(matter): \(topics.map(\.id))")
     }
     let stances = ProjectKnowledge.base.topic(deciding: .partition)?.options.map(\.id) ?? []
@@ -77,8 +77,8 @@ import YAMLDocument
 
   @Test func `an option covers only existing rules about a related subject`() throws {
     let base = ProjectKnowledge.base
-    for topic in base.decisions {
-      for id in topic.options.flatMap(\.recipe.covers) {
+    for topic in base.approaches {
+      for id in topic.options.flatMap(\.texts.covers) {
         let rule = try #require(base.findings.first { $0.id == id }, "\(topic.id) covers \(id)")
         // A fix can apply to an operation, the data that it writes or its service.
         let pair = [topic.subject, rule.subject]
@@ -90,6 +90,22 @@ import YAMLDocument
     }
   }
 
+  @Test func `an option's simpler option exists, and no two topics have one ID`() {
+    for topic in ProjectKnowledge.base.approaches {
+      let named = topic.options.compactMap(\.texts.simpler)
+      #expect(Set(named).subtracting(topic.options.map(\.id)) == [], "\(topic.id)")
+    }
+    for kind in [ProjectKnowledge.base.approaches, ProjectKnowledge.base.outlines] {
+      #expect(Set(kind.map(\.id)).count == kind.count)
+    }
+  }
+
+  @Test func `an outline covers only existing rules and categories`() {
+    let base = ProjectKnowledge.base
+    let covered = Set(base.outlines.flatMap(\.options).flatMap(\.texts.covers))
+    #expect(covered.subtracting(base.findings.map(\.id) + base.categories.map(\.id)) == [])
+  }
+
   /// Loaded as in the executable: not checked again, and compiled on demand.
   private static let trusted = KnowledgeBase.load(
     ProjectKnowledge.files.map { path, file in
@@ -98,13 +114,10 @@ import YAMLDocument
 
   private static func conditions(_ base: KnowledgeBase) -> [Program] {
     var conditions = base.requirements.map(\.when) + base.findings.map(\.when)
-    for topic in base.decisions {
+    for topic in base.approaches {
       conditions += [topic.when, topic.current].compactMap(\.self)
       for option in topic.options {
-        conditions += [option.met].compactMap(\.self)
-        for reason in [option.excluded, option.supported, option.opposed].joined() {
-          conditions.append(reason.when)
-        }
+        conditions += option.objections.map(\.when)
       }
     }
     for product in base.products { conditions += product.profiles.compactMap(\.when) }
@@ -121,13 +134,12 @@ import YAMLDocument
       texts += [rule.message.source, rule.why.source, rule.instead.source]
       texts += rule.points + rule.sources.map { "\($0)" }
     }
-    for topic in base.decisions {
-      texts += [topic.id, topic.when?.source ?? "", topic.asks.source, topic.current?.source ?? ""]
+    for topic in base.approaches {
+      texts += [topic.id, topic.when?.source ?? "", topic.asks?.source ?? ""]
+      texts += [topic.current?.source ?? ""]
       for option in topic.options {
-        texts += [option.id, option.summary.source] + option.costs.map(\.source)
-        texts += [option.excluded, option.supported, option.opposed].joined().flatMap {
-          [$0.when.source, $0.why.source, $0.strength.name]
-        }
+        texts += [option.id, option.texts.summary.source] + option.texts.costs.map(\.source)
+        texts += option.objections.flatMap { [$0.when.source, $0.why.source] }
       }
     }
     for product in base.products {

@@ -1,5 +1,5 @@
-import Testing
 import TestScale
+import Testing
 
 @testable import Analysis
 
@@ -33,8 +33,8 @@ import TestScale
     analysis.findings.filter { $0.subject.kind != .system }.map {
       "\($0.rule.id) \($0.subject.name): \($0.message.text)"
     }
-      + analysis.decisions.map {
-        "\($0.topic.id) \($0.subject.name): \($0.option.id) \($0.verdicts.map(\.score))"
+      + analysis.approachChoices.map {
+        "\($0.topic.id) \($0.subject.name): \($0.current?.id ?? "") \($0.simplest?.id ?? "")"
       }
       + analysis.operations.map { "\($0.subject.name): \($0.needs.consistency) \($0.missing)" }
   }

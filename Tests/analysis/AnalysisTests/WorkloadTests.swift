@@ -209,7 +209,7 @@ import Testing
       operations: {record: {service: app, writes: readings, call_timeout: none}}
       """)
     #expect(found.findings.isEmpty)
-    #expect(!found.decisions.contains { $0.subject.name == "memory" })
+    #expect(!found.approachChoices.contains { $0.subject.name == "memory" })
     #expect(!found.faultMatrix.faults.contains { $0.component.name == "memory" })
     #expect(found.operations[0].provided == ["linearizable"])
     #expect(!found.questions.flatMap(\.facts).contains { $0.hasPrefix("stores.memory") })

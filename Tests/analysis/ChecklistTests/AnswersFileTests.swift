@@ -71,31 +71,6 @@ import YAMLDocument
         """)
   }
 
-  @Test func `an entry moves to another key with everything in it, once`() throws {
-    func text(_ key: String, _ facts: String) -> String {
-      """
-      dsdesign_checklist: 1
-      answers:
-        # ours
-        "\(key)":   # too
-          answer: no
-          ticket: OPS-7
-      relies_on:
-        "other@a": {}
-        "\(key)":\(facts)
-
-      """
-    }
-    let move = AnswerChange.move(
-      id: "build@a", from: "step@b", AnswerBasis([FactValue(path: "subjects", value: "db")]))
-    let before = try answers(text("step@b", " {}"))
-    let moved = try before.text(after: [move, move], name: "a.yaml")
-    #expect(moved == text("build@a", "\n    subjects: db"))
-    var expected = before.answers
-    move.apply(to: &expected)
-    #expect(try answers(moved).answers == expected)
-  }
-
   @Test func `questions whose IDs differ by a separator have separate answers`() throws {
     let keys = ["guard@operations.pay-in", "guard@operations.pay_in"]
     let text = try AnswersFile().text(after: keys.map { .note(id: $0, $0) }, name: "a.yaml")

@@ -28,9 +28,9 @@ import Testing
     let file = try #require(rule.examples.file)
     let examples = rule.examples.caught + rule.examples.presumed
     #expect(!examples.isEmpty)
-    // Other rules and decisions do not affect a run.
+    // Other rules do not affect a run.
     var knowledge = Sample.knowledge
-    (knowledge.findings, knowledge.decisions) = ([rule], [])
+    knowledge.findings = [rule]
     for (place, node) in examples.enumerated() {
       let description = try #require(
         SystemDescription.decode(ExampleRunner.addingRequiredKeys(node), in: file).0)
@@ -63,7 +63,7 @@ import Testing
     let file = try #require(rule.examples.file)
     let run = try #require(Self.scenario(rule)?.counterexample)
     var knowledge = Sample.knowledge
-    (knowledge.findings, knowledge.decisions) = ([rule], [])
+    knowledge.findings = [rule]
     let description = try #require(
       SystemDescription.decode(ExampleRunner.addingRequiredKeys(rule.examples.caught[0]), in: file)
         .0)

@@ -63,7 +63,7 @@ enum Sample {
     for run in Sample.knowledge.scenarios.flatMap(\.runs) {
       #expect(ProtocolKind(rawValue: run.protocolName) != nil, "\(run)")
       for change in run.changes { #expect(ParameterChange(change) != nil, "\(change)") }
-      let topic = Sample.knowledge.decisions.first { $0.id == run.topic }
+      let topic = Sample.knowledge.approaches.first { $0.id == run.topic }
       #expect(topic?.options.contains { $0.id == run.option } == true, "\(run)")
     }
   }

@@ -1,4 +1,3 @@
-import Design
 import Analysis
 import Diagnostics
 import Knowledge
@@ -24,12 +23,10 @@ struct PatternSpecTests {
     }
   }
 
-  @Test func `the page of every outline and pattern has a spec`() throws {
+  @Test func `the page of every outline has a spec`() throws {
     let knowledge = try builtIn.get()
     let specs = knowledge.patternSpecs
-    // The page of an algorithm describes no flow of the application.
-    let patterns = knowledge.topics.filter { Approach.aspect(of: $0) == nil }
-    let pages = Set(patterns.flatMap(\.options).compactMap(\.recipe.page))
+    let pages = Set(knowledge.outlines.flatMap(\.options).compactMap(\.texts.page))
     #expect(pages.subtracting(specs.flatMap(\.pages)) == [])
     #expect(Set(specs.flatMap(\.pages)).subtracting(knowledge.articles.map(\.id)) == [])
     #expect(Set(specs.map(\.title)).count == specs.count)

@@ -1,18 +1,5 @@
 /// Generates the requirements of a new system from a seed: data and operations, but no stores.
 package struct RequirementsGenerator {
-  /// Every name that a spec can declare. None of them is a keyword of the format.
-  package static let names = [
-    "funds", "notes", "gateway", "spend", "annotate", "overview", "Spent",
-  ]
-
-  /// Replacements that loosen a requirement or lower a load. At least one applies to every spec.
-  package static let easings: [(from: String, to: String)] = [
-    ("p99: 30ms", "p99: 300ms"), ("on_partition: continue", ""),
-    ("survive: region", "survive: zone"), ("survive: zone", "survive: node"),
-    ("data_loss: none", "data_loss: 1m"), ("staleness: 30s", "staleness: 10m"),
-    ("40TB", "2TB"), ("30k/s", "800/s"), ("50k/s", "20/s"), ("90k/s", "50/s"),
-  ]
-
   private var pick: Picker
 
   package static func spec(seed: Int) -> String {

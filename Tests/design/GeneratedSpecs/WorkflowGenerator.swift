@@ -1,13 +1,5 @@
 /// Generates new systems with business logic from a seed: states, steps, jobs, webhooks and calls.
 package enum WorkflowGenerator {
-  /// Replacements that state a further true fact about a callee or an item.
-  package static let facts: [(from: String, to: String)] = [
-    ("partner: {", "partner: {status_lookup: true, "),
-    ("partner: {", "partner: {reversible: true, "),
-    ("mailer: {", "mailer: {availability: 99.99%, "),
-    ("class: money", "class: money, key: owner-id"),
-  ]
-
   package static func spec(seed: Int) -> String {
     var pick = Picker(seed: seed)
     let start = pick(

@@ -2,8 +2,8 @@ import Analysis
 import DSDesignKit
 import Design
 import Knowledge
-import ReportModel
 import ReportBuilder
+import ReportModel
 import Testing
 
 /// The parts of one result, and the outputs that render it, agree with each other.
@@ -29,14 +29,14 @@ import Testing
     let result = try analyze(body)
     let markdown = try result.report(options: .init(evidence: .none))
     #expect(markdown.contains(result.verdict))
-    let titles = markdown.split(separator: "\n").filter { $0.hasPrefix("### ") }
+    let titles = markdown.split(separator: "\n").filter { $0.starts(with: /(###\s)?\d+\.\s/) }
     #expect(result.json["plan"]?.items?.count == titles.count && !titles.isEmpty)
   }
 
   @Test func `a requirement that is not met has a step in the plan`() throws {
     try checkLaw { sample, cases in
-      guard !Designer.needsProposal(sample.result.analysis) else { return }
-      let result = sample.result.stated.result()
+      guard sample.result.presented.proposal == nil else { return }
+      let result = sample.result.presented.result()
       let missed = result.requirements.value.filter {
         $0.status == .notMet && !$0.isAccepted && $0.support != nil
       }
@@ -55,7 +55,8 @@ import Testing
         services: {api: {runs_in: [r/a, r/b], instances: 2}, rank: {external: true, availability: 99%}}
         operations: {show: {service: api, calls: [rank], call_timeout: 1s, requirements: {availability: 99.9%}, \(keys)}}
         """)
-    #expect(result.stated.result().requirements.value.map(\.status) == [conflicts ? .notMet : .met])
+    #expect(
+      result.presented.result().requirements.value.map(\.status) == [conflicts ? .notMet : .met])
     #expect(result.analysis.clashes.isEmpty != conflicts)
   }
 
@@ -67,7 +68,7 @@ import Testing
         data: {stock: {store: db, invariants: [non-negative]}}
         operations: {take: {reads: [stock], writes: [stock], guard: row-lock}}
         """)
-    let steps = result.stated.result().plan.value.steps.filter { !$0.requirements.isEmpty }
+    let steps = result.presented.result().plan.value.steps.filter { !$0.requirements.isEmpty }
     #expect(steps.map(\.subjects) == [["db"]])
     #expect(steps.flatMap(\.edits).contains("stores.db.failover.fencing: stonith"))
   }
@@ -83,7 +84,7 @@ import Testing
       data: {names: {store: db, written_in: [e, w], home: per-item}}
       operations: {claim: {from: [e, w], writes: [names], requirements: {latency: {p99: \(limit)}}}}
       """)
-    #expect(result.stated.result().requirements.value.map(\.status) == [status, .met, .met])
+    #expect(result.presented.result().requirements.value.map(\.status) == [status, .met, .met])
   }
 
   @Test func `the patch has the standby that its step asks for`() throws {
@@ -95,7 +96,7 @@ import Testing
       data: {rows: {store: db}}
       operations: {put: {writes: rows}}
       """)
-    let target = try #require(result.stated.target?.analysis.description.stores["db"])
+    let target = try #require(result.presented.target?.analysis.description.stores["db"])
     #expect(target.value.replicas.count == 4)
   }
 

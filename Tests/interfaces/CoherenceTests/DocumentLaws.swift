@@ -14,7 +14,7 @@ import Testing
   private func review(_ result: AnalysisResult, answering answers: [String: GivenAnswer] = [:])
     throws -> (text: String, report: Report, checklist: SystemChecklist)
   {
-    let report = Report(result.analysis).describingTarget()
+    let report = result.presented
     let checklist = SystemChecklist(report.analysis, plan: ChecklistPlan(report), today: nil)
     let review = Review(report.result(.short), checklist: .init(checklist.state(with: answers)))
     let template = SourceFile(name: "", text: BuiltIn.template("report/review.mustache"))
@@ -57,8 +57,9 @@ import Testing
 
     let state = system.state(with: [:])
     let checklist = ChecklistMarkdown(state, of: system).document(inFull: false)
-    #expect(report.isProposal || checklist.contains("**\(report.verdict.headline)**"))
-    #expect(report.verdict.isClear || !text.contains(/\*\*Approve(\.| with)/))
+    #expect(report.proposal != nil || checklist.contains("**\(report.verdict.headline)**"))
+    #expect(
+      report.proposal == nil && report.verdict.isClear || !text.contains(/\*\*Approve(\.| with)/))
     #expect(Set(state.all.map(\.id)).count == state.all.count)
     let covered = Set(state.remaining.compactMap(\.question.item))
     let failures = system.items.filter(\.item.isAlwaysCovered)

@@ -80,38 +80,6 @@ struct FixLaws {
     }
   }
 
-  @Test func `a patch and a decision choose the same mechanism`() throws {
-    let topics = [
-      "guard": "concurrency-guard", "reads_from": "read-path",
-      "coordinated_by": "transaction-pattern",
-    ]
-    // The options that implement a value, in addition to the option with the same name.
-    let options = [
-      "compare-and-set": ["conditional-write"], "version": ["conditional-write"],
-      "row-lock": ["conditional-write"], "unique-index": ["constraint"],
-      "constraint": ["one-statement"], "leader": ["quorum"], "quorum": ["leader"],
-      "local-transaction": ["database-transaction", "local-transaction-and-outbox"],
-    ]
-    try checkLaw { sample, cases in
-      // A patch is for the current product, and a decision for the one that replaces it.
-      guard !sample.replacesStore else { return }
-      for fix in sample.result.findings.compactMap(sample.result.fix) {
-        let patched = JSONValue(
-          yaml: try #require(YAMLComposer.compose(fix.applied(to: sample.file)).0))
-        for (name, operation) in sample.spec[at: "operations"].entries {
-          for (key, value) in patched[at: "operations"][at: name].entries
-          where value != operation[at: key] {
-            guard let topic = topics[key], let choice = sample.choice(topic, for: name) else {
-              continue
-            }
-            let agreeing = options[value.word, default: []] + [value.word]
-            cases.expect(agreeing.contains(choice), "\(name) gets both \(value.word) and \(choice)")
-          }
-        }
-      }
-    }
-  }
-
   private func expectGuarantees(of original: Sample, in edited: Sample, _ cases: inout Cases) {
     func models(_ operation: OperationAnalysis) -> [ConsistencyModel] {
       ConsistencyModel.allCases.filter { operation.provided?.contains($0.id) == true }

@@ -1,6 +1,8 @@
+import Adviser
 import Analysis
 import Checklist
 import CommandReports
+import Design
 import Diagnostics
 import Knowledge
 import ReportBuilder
@@ -39,13 +41,12 @@ import Testing
     }, schema: FactTypes.schema)
 
   private func questions(_ report: Report) -> [ChecklistQuestion] {
-    let report = report.describingTarget()
     let checklist = SystemChecklist(report.analysis, plan: ChecklistPlan(report), today: nil)
     return checklist.state(with: [:]).all.map(\.question)
   }
 
-  private func analysis(_ spec: String) throws -> Analysis {
-    try Session().analyze([SourceFile(name: "system.yaml", text: spec)], options: .init()).analysis
+  private func report(_ spec: String) throws -> Report {
+    try Session().analyze([SourceFile(name: "system.yaml", text: spec)], options: .init()).presented
   }
 
   @Test(arguments: [
@@ -55,31 +56,20 @@ import Testing
   func `rewording the knowledge changes no ID`(spec: String) throws {
     let (knowledge, problems) = Self.reworded
     try #require(problems.map(\.message) == [])
-    let analysis = try analysis(spec)
-    let before = questions(Report(analysis))
-    let after = questions(
-      Report(Analyzer(knowledge: knowledge).analyze(analysis.description, in: analysis.facts.file)))
+    let report = try report(spec)
+    let other = Analyzer(knowledge: knowledge).analyze(
+      report.analysis.description, in: report.analysis.facts.file)
+    let proposal = try report.proposal.map { _ in try Proposal(for: other, by: Tables(knowledge)) }
+    let before = questions(report)
+    let after = questions(Report(proposal?.spec ?? other, proposal: proposal))
     #expect(after.map(\.id).sorted() == before.map(\.id).sorted())
     #expect(Set(after.map(\.text)) != Set(before.map(\.text)))
     #expect(after.map(\.title) != before.map(\.title))
   }
 
-  @Test func `each step with a test has its own ID, which stays when the steps are renumbered`()
-    throws
-  {
-    func steps(_ spec: String) throws -> [String: Int] {
-      let report = Report(try analysis(spec))
-      let asked = questions(report).filter { $0.id.hasPrefix("build@") }
-      let tested = report.describingTarget().result(.short).plan.value.steps.filter {
-        $0.test != nil
-      }
-      #expect(asked.map(\.step) == tested.map(\.number))
-      return asked.reduce(into: [:]) { $0[$1.id] = $1.step }
-    }
-    let few = try steps(Self.seats.replacing(", calls: [psp]", with: ""))
-    let more = try steps(Self.seats)
-    #expect(few.keys.sorted() == ["build@safeguards", "build@stores"])
-    #expect(Set(few.keys).isStrictSubset(of: more.keys))
-    #expect(few["build@safeguards"] != more["build@safeguards"])
+  @Test func `another decision adds questions to those of the advice, and changes no ID`() throws {
+    let few = try questions(report(Self.seats.replacing(", calls: [psp]", with: "")))
+    let more = try questions(report(Self.seats.replacing(", idempotency_keys: true", with: "")))
+    #expect(Set(few.map(\.id)).isStrictSubset(of: more.map(\.id)))
   }
 }

@@ -9,13 +9,10 @@ struct ReportCase: Sendable, CustomTestStringConvertible {
   let entry: YAMLValue
 
   static func all() throws -> [ReportCase] {
-    try ["designs", "reviews"].flatMap { name in
-      let url = URL(fileURLWithPath: #filePath + "/../../../Fixtures/report-cases/\(name).yaml")
-        .standardized
-      let file = SourceFile(name: name, text: try String(contentsOf: url, encoding: .utf8))
-      return YAMLValue(try #require(YAMLComposer.compose(file).0)).entries.map {
-        ReportCase(testDescription: $0.key, entry: $0.value)
-      }
+    let url = URL(fileURLWithPath: #filePath + "/../../../Fixtures/report-cases.yaml").standardized
+    let file = SourceFile(name: "cases", text: try String(contentsOf: url, encoding: .utf8))
+    return YAMLValue(try #require(YAMLComposer.compose(file).0)).entries.map {
+      ReportCase(testDescription: $0.key, entry: $0.value)
     }
   }
 
@@ -33,7 +30,7 @@ struct ReportCase: Sendable, CustomTestStringConvertible {
 @Suite struct ReportCaseTests {
   @Test(arguments: try ReportCase.all())
   func theReportHasNoKnownFault(_ example: ReportCase) throws {
-    let text = try proposal(on: example.spec)
+    let text = try markdown(on: example.spec)
     #expect(!(example.phrases("says") + example.phrases("omits")).isEmpty)
     for phrase in example.phrases("says") { #expect(text.contains(phrase), "missing: \(phrase)") }
     for phrase in example.phrases("omits") { #expect(!text.contains(phrase), "found: \(phrase)") }

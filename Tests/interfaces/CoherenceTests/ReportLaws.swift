@@ -146,18 +146,6 @@ struct ReportLaws {
       }
     }
   }
-
-  @Test func `the decisions for an operation permit its CAP stance`() throws {
-    try checkLaw { sample, cases in
-      for (name, stance) in sample.stances {
-        let (topic, excluded) =
-          stance == "CP"
-          ? ("coordination-avoidance", ["shares"]) : ("read-path", ["leader", "quorum"])
-        guard let choice = sample.choice(topic, for: name) else { continue }
-        cases.expect(!excluded.contains(choice), "\(name) is \(stance) with \(choice)")
-      }
-    }
-  }
 }
 
 extension Sample {

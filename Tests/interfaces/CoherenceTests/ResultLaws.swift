@@ -46,16 +46,18 @@ import Testing
   @Test(arguments: files.filter { $0.hasPrefix("templates") })
   func `no benchmark of today's system loses writes that a result keeps`(path: String) throws {
     var report = try Self.sample(path).result.presented
+    let isAdvised = report.proposal != nil
     report.evidence = EvidenceSource(report).comparisons(depth: .quick)
     let losing = report.evidence.comparisons.filter { comparison in
       comparison.topic == .replication
         && comparison.rows.contains { row in
-          (report.isProposal ? row.isChosen : row.isInUse)
+          (isAdvised ? row.isChosen : row.isInUse)
             && row.figures.contains { $0?.id == "lost_per_fault" && $0?.value ?? 0 > 0 }
         }
     }.map(\.subject)
-    let graph = report.analysis.facts.graph
-    let kept = report.analysis.requirements.all.filter { result in
+    let design = report.proposal?.written?.analysis ?? report.analysis
+    let graph = design.facts.graph
+    let kept = design.requirements.all.filter { result in
       let operation = graph.operation(result.subject.name)
       return result.kind == .dataLoss && result.conclusion.holds
         && operation?.plan.requirements.dataLoss?.value == .nothing
@@ -126,7 +128,7 @@ import Testing
         }
       }
     case .targetHasTheEditsOfItsSteps:
-      guard !report.isProposal, let target = report.target, target.followsPlan else { return }
+      guard report.proposal == nil, let target = report.target else { return }
       let open = Set(target.analysis.findings.map(\.fingerprint))
       for step in result.plan.value.steps
       where step.severity >= .medium && step.choice == nil && step.needs.isEmpty

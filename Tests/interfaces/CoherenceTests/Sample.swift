@@ -52,13 +52,6 @@ struct Sample: Sendable {
   var text: String { String(decoding: file.bytes, as: UTF8.self) }
   var report: JSONValue { json.value }
 
-  var replacesStore: Bool {
-    guard let target = described.value.target?.analysis.description.stores else { return false }
-    return result.analysis.description.stores.entries.contains {
-      target[$0.name]?.value.product?.value != $0.value.product?.value
-    }
-  }
-
   /// The report's entry for each operation.
   var operations: [(name: String, entry: JSONValue)] {
     report[at: "operations"].list.map { ($0[at: "name"].word, $0) }
@@ -108,20 +101,11 @@ struct Sample: Sendable {
       )
     }
   }
+}
 
-  /// The CP or AP behavior of each operation of the target design, if its stores determine it.
-  var stances: [(operation: String, stance: String)] {
-    Approach(described.value.target?.analysis ?? result.analysis).operations.compactMap {
-      operation in
-      operation.stance.map { (operation.name, $0.rawValue) }
-    }
-  }
-
-  func choice(_ topic: String, for subject: String) -> String? {
-    described.value.decisionGroups.flatMap(\.decisions).first {
-      $0.topic.id == topic && $0.subject.name == subject
-    }?.option.id
-  }
+/// The default report, without simulations.
+func markdown(on text: String) throws -> String {
+  try Sample(text).result.report(options: .init(evidence: .none))
 }
 
 /// The cases of one law in one spec.

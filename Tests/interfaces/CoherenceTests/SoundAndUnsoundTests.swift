@@ -86,7 +86,7 @@ struct SoundAndUnsoundTests {
   }
 
   @Test func `a job that deletes what it has added is given a key for each batch`() throws {
-    let report = try proposal(on: "dsdesign: 1\nsystem: Test\n" + job(["add", "drain"], .two))
+    let report = try markdown(on: "dsdesign: 1\nsystem: Test\n" + job(["add", "drain"], .two))
     #expect(report.contains("the name of a batch"))
     #expect(!report.contains("the record and the period"))
   }

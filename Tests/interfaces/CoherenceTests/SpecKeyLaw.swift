@@ -1,5 +1,4 @@
 import DSDesignKit
-import Design
 import Foundation
 import JSONDocument
 import JSONReports
@@ -10,6 +9,7 @@ import Verification
 import YAMLDocument
 
 @testable import Analysis
+@testable import Design
 @testable import SystemModel
 
 /// No key of the format is silently ignored.
@@ -146,7 +146,6 @@ struct SpecKeyLaw {
         Example(node: $0, file: file, condition: rule.when.source)
       }
     }
-    all += knowledge.decisions.flatMap(\.examples).map { Example(node: $0.system, file: $0.file) }
     return all
   }
 
@@ -171,11 +170,12 @@ struct SpecKeyLaw {
     var results = analysis.findings.map {
       "\(Sample.Claim($0)) \($0.isAccepted) \($0.instead.text)"
     }
-    results += analysis.decisions.map { "\($0.option.id) \($0.verdicts.map(\.score))" }
+    results += analysis.approachChoices.map { "\($0.current?.id ?? "") \($0.simplest?.id ?? "")" }
     results += analysis.preparedClaims(keeping: []).map(\.id)
     results += analysis.requirements.all.map { "\($0.conclusion.status)" }
-    let score = Score(analysis)
-    results += score.shortfalls.map(\.clause) + ["\(score.cost.total)"]
+    results += analysis.clashes.map { "\($0.settled ?? -1)" }
+    results += Shortfall.all(in: analysis).map(\.reason)
+    results.append("\(CostEstimate(analysis.facts, knowledge).total)")
     // Simulations are slow, so their size stands in for their results.
     results += analysis.facts.all(.coordination).map {
       "\(analysis.simulationInputs.coordination($0.name)?.holders ?? 0)"

@@ -2,10 +2,11 @@ import Testing
 
 /// The steps, decisions and plan of a report all lead to its target design.
 @Suite struct AdviceTests {
-  @Test func `the review of a target design asks only for the protocol of its outline`() throws {
+  @Test func `the review of a target design approves it, and has no major step`() throws {
     let target = try Tool.run("design", "templates/systems/requirements.yaml").output
     let review = try Tool.run("review", "-", input: target).output
-    #expect(!review.contains(/\n### \d/) && review.contains("Write the protocol of `pay`"))
+    #expect(review.contains("\n**Approve") && !review.contains(/\n\*\*(critical|high|medium)\*\*/))
+    #expect(try Tool.run("design", "-", input: target).output == target)
     #expect(!review.contains("Implement D"), "\(review)")
   }
 

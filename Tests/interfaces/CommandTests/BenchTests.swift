@@ -85,7 +85,8 @@ import Testing
   {
     let bare = try Tool.run(
       ["bench", "swim", "--system", "-"],
-      input: Data("dsdesign: 1\nsystem: {name: Bare}\noperations: {look: {}}\n".utf8))
+      input: Data(
+        "dsdesign: 1\nsystem: {name: Bare, stage: production}\noperations: {look: {}}\n".utf8))
     #expect(bare.code == 2 && bare.errors.contains("no topology to run on"), "\(bare.errors)")
     let clock = try bench("vector-clock", "--system", "templates/systems/order-platform.yaml")
     #expect(clock.code == 2 && clock.errors.contains("operation benchmarks only"))
@@ -154,7 +155,7 @@ import Testing
   }
 
   @Test func `verify accepts the figures of a proposal under their own seed`() throws {
-    let spec = "Tests/Fixtures/designs/outgoing-webhooks.yaml"
+    let spec = "templates/systems/requirements.yaml"
     let analyze = ["analyze", spec, "--evidence", "quick"]
     let folder = try TemporaryFolder()
     let saved = folder.url.appending(path: "report.json")

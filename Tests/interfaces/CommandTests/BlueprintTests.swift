@@ -41,6 +41,10 @@ import Testing
         encoding: .utf8))
   }
 
+  private func target(_ spec: String) throws -> String {
+    try Tool.run("design", "-", input: spec).output
+  }
+
   @Test func `every blueprint has examples, and the manual lists it`() throws {
     let manual = try String(
       contentsOf: Tool.root.appending(path: "docs/reference/blueprints.md"), encoding: .utf8)
@@ -142,6 +146,7 @@ import Testing
     #expect(
       report.contains("with a timeout of 1 min")
         && report.contains("at most 9/s of the 10/s allowed"))
+    #expect(report.contains("at READ COMMITTED"))
     let sql = try Tool.run("design", "-", "--format", "sql", input: Self.jobs).output
     let lease = try #require(
       report.firstMatch(of: /next_at = clock_timestamp\(\) \+ interval '[^']+'/)
@@ -194,10 +199,13 @@ import Testing
   }
 
   @Test func `a deadline is missed if the peak exceeds the quota`() throws {
-    #expect(try !proposal(Self.jobs).contains("`deadline: 5m`"))
-    let overloaded = try proposal(
-      Self.jobs.replacing("rate: 5/s", with: "rate: 60/s, per_day: 1000"))
-    #expect(overloaded.contains("| `deadline: 5m` for `jobs` | **not met** |"))
+    #expect(try !proposal(Self.jobs).contains("| not met |"))
+    let overloaded = Self.jobs.replacing("rate: 5/s", with: "rate: 60/s, per_day: 1000")
+    #expect(try proposal(overloaded).contains("| `deadline` of `jobs` | not met |"))
+    let json = try Tool.run("analyze", "-", "--format", "json", input: overloaded).output
+    #expect(
+      json.contains(#""status":"not-ready""#) && json.contains(#""path":"uses.jobs.deadline""#))
+    #expect(try Tool.run("design", "-", input: overloaded).errors.contains("`deadline` for `jobs`"))
   }
 
   @Test func `another relational store gets the text, and any other an outline`() throws {
@@ -216,34 +224,22 @@ import Testing
     let spec =
       Self.jobs.replacing("by: erp", with: "by: erp, store: db")
       + "stores: {db: {product: \(product)}}"
-    #expect(try proposal(spec).contains("**`db`** is Amazon RDS for \(engine) in `eu` (2 nodes)"))
+    let design = try Tool.run("design", "-", input: spec)
+    #expect(design.errors.contains("Use Amazon RDS for \(engine) for `db`."), "\(design.errors)")
+    #expect(design.output.contains("replicas: [eu/a, eu/b]"))
   }
 
-  @Test func `a stated deadline that no blueprint answers is not met`() throws {
+  @Test func `a stated deadline that no blueprint answers is not verified`() throws {
     let saga = try String(
       contentsOf: Self.folder.appending(path: "saga/examples/onboarding.yaml"), encoding: .utf8)
     let report = try proposal(saga + "operations: {tenants.run: {requirements: {deadline: 45m}}}")
-    #expect(report.contains("| `deadline: 45m` for `tenants.run` | not verified |"))
-    let opening = report.components(separatedBy: "\n## ")[0]
-    #expect(opening.contains("dsdesign could not verify `deadline`."))
+    #expect(report.contains("| `deadline` | not verified |"))
   }
 
   @Test func `all data of a use stays in the tenant's home`() throws {
-    let report = try fixture("resident-tenants")
-    #expect(report.contains(/\*\*`files`\*\* is Amazon S3 in each of/))
-  }
-
-  @Test func `each region of a worldwide limit has its own counters`() throws {
-    #expect(
-      try fixture("worldwide-limits").contains("is Amazon ElastiCache for Redis OSS in each of"))
-  }
-
-  @Test func `own hardware gets no managed service, and a CDN is billed for its traffic`() throws {
-    #expect(try !fixture("staff-chat").contains("| Managed "))
-    let full = try Tool.run(
-      "analyze", Tool.root.appending(path: "Tests/Fixtures/blueprints/video-publishing.yaml").path,
-      "--detail", "full", "--evidence", "none")
-    #expect(full.output.contains(/\| `cdn` \|[^|]* served/))
+    let design = try Tool.run("design", "Tests/Fixtures/blueprints/resident-tenants.yaml").output
+    let findings = try Tool.run("analyze", "-", "--format", "concise", input: design).output
+    #expect(!findings.contains("copy-outside-residency"), "\(findings)")
   }
 
   @Test
@@ -260,8 +256,8 @@ import Testing
         """
     let report = try proposal(spec)
     #expect(report.contains("`jobs` writes `jobs.done` to the outbox"))
-    #expect(
-      report.contains("inside the transaction of `sign-up`") && report.contains("`jobs.failed`"))
+    #expect(report.contains("inside the transaction of `sign-up`"))
+    #expect(try target(spec).contains(/consumes: \{jobs\.failed: \{from:/))
   }
 
   @Test func `an operation that starts a use runs its procedure before it commits`() throws {
@@ -273,7 +269,6 @@ import Testing
           sign-up: {writes: {users: {update: insert}}, rate: 1/s}
           count-jobs: {reads: [jobs], rate: 1/s}
         """
-    #expect(try proposal(spec).contains("insert a row into `users` and run `credit.credit`"))
     let script = try Tool.run("design", "-", "--format", "sql", input: spec).output
     #expect(script.contains("-- Run the procedure credit.credit here.\nCOMMIT;"))
     #expect(script.contains("-- Missing: The query on the tables of jobs."))
@@ -288,8 +283,8 @@ import Testing
         services: {sms: {external: true, idempotency_keys: false}}
         uses: {texts: {blueprint: messages, by: sms, rate: 5/s, tolerates: \(tolerates)}}
         """)
-    #expect(report.contains("| Each claimed message that was not yet sent |") == isLost)
-    #expect(report.contains("or whose call times out without effect |") == isLost)
+    #expect(report.contains("each claimed message that was not yet sent") == isLost)
+    #expect(report.contains("or whose call times out without effect") == isLost)
   }
 
   @Test(arguments: [

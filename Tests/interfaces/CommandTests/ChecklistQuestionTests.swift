@@ -207,7 +207,7 @@ import Testing
     #expect(drill?.required == true && drill?.question.contains("failover by its provider") == true)
   }
 
-  @Test func `a no to a step of a proposal joins that step, and changes no spec`() throws {
+  @Test func `a no to a failure of the advice adds the next step, and changes no spec`() throws {
     let text = """
       dsdesign: 1
       system: {name: Seats}
@@ -215,12 +215,12 @@ import Testing
       operations: {hold: {rate: 10/s, reads: [seat], writes: [seat]}}
       """
     try text.write(toFile: path, atomically: true, encoding: .utf8)
-    let walk = try PseudoTerminal(["checklist", path])
-    try walk.expect("Planned work")
-    walk.send("n\nAda\n\nq")
-    #expect(try walk.end() == 0)
-    let steps = try review().components(separatedBy: "\n### ")
-    #expect(steps.filter { $0.contains("**From the checklist.**") }.map { $0.prefix(2) } == ["1."])
+    try walk("leader-fails", "n\nAda\n\n")
+    let review = try review()
+    let steps = review.split(separator: "\n").compactMap { $0.wholeMatch(of: /(\d+)\. (.*)/) }
+    #expect(steps.count > 1 && steps.map { Int($0.1) } == Array(1...steps.count))
+    #expect(
+      steps.last?.2.contains("Owner: Ada") == true && review.contains("(step \(steps.count))"))
     #expect(spec == text)
   }
 }

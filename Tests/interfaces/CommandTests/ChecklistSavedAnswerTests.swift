@@ -41,7 +41,6 @@ import Testing
       "step@add-the-routine-safeguards": {}
 
     """
-  private static let outline = "build@remote-calls/intent-then-call/pay"
 
   private let folder: TemporaryFolder
 
@@ -73,8 +72,8 @@ import Testing
     (
       "requirements", "requirements",
       [
-        "build@stores": "yes", "build@remote-calls/intent-then-call/give": "no",
-        "build@safeguards": "partly",
+        "step@set-up-the-store": "yes", "step@give-record-the-intent-then-call-outline": "no",
+        "step@add-the-routine-safeguards": "partly",
       ]
     ),
     (
@@ -103,8 +102,8 @@ import Testing
     let answered = (list.questions + list.answersWithoutQuestion).filter { $0.answer != nil }
     #expect(Dictionary(uniqueKeysWithValues: answered.map { ($0.id, $0.answer) }) == expected)
     #expect(answered.allSatisfy { !$0.stale })
-    // Only a pipe answered whole items.
-    #expect(list.answersWithoutQuestion.count == (file == "project/piped" ? expected.count : 0))
+    // Whole items, and the steps of a proposal, are no longer asked about.
+    #expect(list.answersWithoutQuestion.count == (file == "project/terminal" ? 0 : expected.count))
   }
 
   // MARK: Answers to whole items
@@ -170,39 +169,19 @@ import Testing
     #expect(try ChecklistListing(spec).answersWithoutQuestion.isEmpty)
   }
 
-  // MARK: Keys from titles
+  // MARK: Steps of earlier proposals
 
-  @Test(arguments: [false, true])
-  func `an answer under a title moves to the ID of its step`(isReworded: Bool) throws {
-    let stored =
-      isReworded
-      ? Self.titled.replacing("add-the-routine", with: "add-usual").replacing(
-        "Add the routine", with: "Add usual")
-      : Self.titled
+  @Test(arguments: ["step@", "build@"])
+  func `an answer about a step survives a save, and its no still counts`(prefix: String) throws {
+    let stored = Self.titled.replacing("step@", with: prefix)
     let spec = try write(Self.seats, answers: stored)
-    var expected = ["build@stores": "no", Self.outline: "yes", "build@safeguards": "partly"]
-    #expect(try ChecklistListing(spec).answers == expected)
-    #expect(try answers == stored)
-
-    try pipe("build@safeguards: yes", to: spec)
-    expected["build@safeguards"] = "yes"
-    let list = try ChecklistListing(spec)
-    #expect(list.answers == expected && list.answersWithoutQuestion.isEmpty)
-    #expect(try !list.questions.contains(where: \.stale) && !answers.contains("step@"))
-    #expect(try answers.contains("  # asked on Monday\n  \"build@stores\":\n    answer: no\n"))
-    #expect(try answers.contains("    ticket: OPS-7\n"))
-  }
-
-  @Test func `an answer under a title that identifies no step is kept, and its no still counts`()
-    throws
-  {
-    let key = "step@pay-record-the-intent-then-call-outline"
-    let spec = try write(
-      Self.seats.replacing("pay:", with: "charge:"),
-      answers: Self.titled.replacing("answer: yes", with: "answer: no"))
-    try pipe("expiry-alerts@system: yes", to: spec)
-    #expect(try ChecklistListing(spec).answersWithoutQuestion.map(\.id) == [key])
-    #expect(try ChecklistListing.failing("negative", spec).contains(key))
+    try pipe("advice:leader-fails@system: yes", to: spec)
+    let lines = try answers.split(separator: "\n")
+    #expect(lines.difference(from: stored.split(separator: "\n")).removals.isEmpty)
+    #expect(try ChecklistListing(spec).answersWithoutQuestion.count == 3)
+    #expect(
+      try ChecklistListing.failing("negative", spec).sorted()
+        == ["add-the-routine-safeguards", "set-up-the-store"].map { prefix + $0 })
   }
 
   // MARK: Questions that are gone
@@ -210,16 +189,19 @@ import Testing
   @Test(arguments: ["yes", "no"])
   func `an answer about a removed part is kept, and returns with the part`(answer: String) throws {
     let id = "failed-call-retried@operations.pay"
-    let spec = try folder.file("system.yaml", Self.seats)
+    let seats =
+      Self.seats.replacing("class: inventory", with: "class: inventory, store: db")
+      + "stores: {db: {product: postgresql}}\n"
+    let spec = try folder.file("system.yaml", seats)
     try pipe("\(id): \(answer)\n\(id): note in the runbook", to: spec)
-    _ = try folder.file("system.yaml", Self.seats.replacing("pay:", with: "charge:"))
+    _ = try folder.file("system.yaml", seats.replacing("pay:", with: "charge:"))
     try pipe("expiry-alerts@system: yes", to: spec)
     let gone = try ChecklistListing(spec).answersWithoutQuestion
     #expect(gone.map { [$0.id, $0.answer, $0.note] } == [[id, answer, "in the runbook"]])
     #expect(
       try ChecklistListing.failing("unanswered", spec).contains(
         "failed-call-retried@operations.charge"))
-    _ = try folder.file("system.yaml", Self.seats)
+    _ = try folder.file("system.yaml", seats)
     #expect(try ChecklistListing(spec).answers[id] == answer)
   }
 }

@@ -19,7 +19,8 @@ import Testing
   init() throws {
     folder = try TemporaryFolder()
     _ = try folder.file("small.yaml", Self.requirements)
-    _ = try folder.file("large.yaml", Self.requirements.replacing("5/s", with: "50000/s"))
+    _ = try folder.file(
+      "strict.yaml", Self.requirements + "requirements: {survive: zone, recovery_time: 5s}\n")
   }
 
   private func run(_ line: String, input: String? = nil) throws -> Tool.Outcome {
@@ -32,25 +33,30 @@ import Testing
     try Data(contentsOf: folder.url.appending(path: name))
   }
 
+  /// The advised design with a store that it does not need.
+  private func writeOwnDesign() throws {
+    let spare = "stores:\n  spare: {product: mongodb, replicas: [eu/a, eu/b, eu/c]}\n"
+    _ = try folder.file(
+      "own.yaml", run("design small.yaml").output.replacing("stores:\n", with: spare))
+  }
+
   private func object(_ text: String) throws -> Object {
     try #require(try JSONSerialization.jsonObject(with: Data(text.utf8)) as? Object)
   }
 
   @Test func `diff compares the proposals of specs and of their saved reports`() throws {
-    let text = try run("diff small.yaml large.yaml").output
+    let text = try run("diff small.yaml strict.yaml").output
     let row = try #require(text.split(separator: "\n").first { $0.hasPrefix("| Additional parts") })
     #expect(Set(row.split(separator: "|")).count == 3)
-    #expect(text.contains("**The choice is a trade-off.**"))
-    #expect(text.contains("The specs differ in `operations.record.rate`,"))
+    #expect(text.contains("The specs differ in `requirements") && !text.contains("price"))
 
-    for name in ["small", "large"] { _ = try run("analyze \(name).yaml -o \(name).json") }
-    #expect(try run("diff small.json large.json").output == text)
+    for name in ["small", "strict"] { _ = try run("analyze \(name).yaml -o \(name).json") }
+    #expect(try run("diff small.json strict.json").output == text)
     #expect(try run("diff small.json small.yaml").output.hasPrefix("No guarantee, finding"))
   }
 
-  @Test func `a worse score alone is no failure`() throws {
-    let target = try run("design small.yaml").output
-    _ = try folder.file("own.yaml", target.replacing(/instances: \d+/, with: "instances: 300"))
+  @Test func `more parts alone are no failure`() throws {
+    try writeOwnDesign()
     let outcome = try run("diff small.yaml own.yaml --format json")
     let json = try object(outcome.output)
     #expect(outcome.code == 0 && json["changed"] as? Bool == true)
@@ -88,7 +94,7 @@ import Testing
     #expect(outcome.code == 0, "\(outcome.errors)")
     #expect(outcome.output.contains("product: cassandra"))
     #expect(outcome.output.contains("forbidden: [kafka, redis]"))
-    #expect(outcome.errors.contains("| Monthly cost |") && !outcome.output.contains("The score"))
+    #expect(outcome.errors.contains("| criterion |") && !outcome.output.contains("| criterion |"))
 
     let unmet = try run("design small.yaml --with spanner")
     #expect(unmet.code == 1 && unmet.errors.hasPrefix("**The design cannot use `spanner`.**"))
@@ -128,8 +134,7 @@ import Testing
     #expect((design["comparison"] as? String)?.contains("design with `cassandra`") == true)
     let misspelled = try call("design", ["file": "small.yaml", "without": ["casandra"]])
     #expect((misspelled["error"] as? String)?.contains("did you mean 'cassandra'?") == true)
-    let target = try run("design small.yaml").output
-    _ = try folder.file("own.yaml", target.replacing(/instances: \d+/, with: "instances: 300"))
+    try writeOwnDesign()
     let diff = try call("diff", ["old_file": "own.yaml", "new_file": "small.yaml"])
     #expect(diff["preferred"] as? String == "new")
   }

@@ -53,7 +53,8 @@ import Testing
           "claim: {reads: [names], writes: [names], from: [us, eu], requirements: {latency: {p99: 20ms}}}"
       ))
     let opening = try #require(text.components(separatedBy: "## Context").first)
-    #expect(opening.contains("Your requirements conflict") && opening.contains("relaxes `latency`"))
+    #expect(opening.contains("latency") && opening.contains("`claim`"))
+    #expect(text.contains("| `latency` | not met |"))
     #expect(!text.contains("AP: "))
   }
 
@@ -72,24 +73,16 @@ import Testing
       "constraints: {forbidden: [cometbft, fabric]}", data: "x: {class: money}",
       operations: "put: {writes: [x], requirements: {byzantine: true}}")
     let outcome = try Tool.run("design", "-", input: text)
-    #expect(outcome.code == 1 && outcome.output.contains("product: custom"))
-    #expect(outcome.errors.contains("Byzantine") && outcome.errors.contains("forbidden"))
+    #expect(outcome.code == 0 && outcome.output.contains("replication: bft"))
+    #expect(outcome.errors.contains(/No product was found .* the constraints allow/))
   }
 
-  @Test func `the checklist and the review cover the target design`() throws {
-    let list = try ChecklistListing(Self.starter)
-    #expect(list.required.contains("build@stores"))
-    #expect(list.questions.contains { $0.id == "cold-start-drill@stores.db" })
-    let review = try Tool.run("review", Self.starter).output
-    #expect(review.contains("Amazon RDS for PostgreSQL") && review.contains("`\(Self.starter)`"))
-  }
-
-  @Test func `the page of a proposal is unfolded, and has charts and the fault grid`() throws {
+  @Test func `the page of a proposal is unfolded, and has the charts of its benchmarks`() throws {
     let page = try Tool.run(
       "analyze", Self.starter, "--format", "html", "--evidence", "quick", "--detail", "full"
     )
     .output
-    #expect(page.contains("Dependency faults") && page.contains("class=\"bars"))
+    #expect(page.contains("class=\"timeline") && page.contains("class=\"bars"))
     #expect(!page.contains("<summary><h2"))
   }
 }

@@ -107,8 +107,11 @@ import Testing
   ])
   func `the usual answers lead to a design that meets them`(body: String) throws {
     let spec = "dsdesign: 1\nsystem: Keys\ntopology: {regions: [eu]}\ndata: {keys: {}}\n\(body)\n"
-    let report = try Tool.run("analyze", "-", input: spec).output
-    #expect(report.contains("It meets every requirement"), "\(report.prefix(400))")
+    #expect(try !Tool.run("analyze", "-", input: spec).output.contains(/not met|not verified/))
+    let target = try Tool.run("design", "-", input: spec).output
+    let json = try Tool.run("analyze", "-", "--format", "json", input: target).output
+    let results = json.matches(of: /"requirement":"[^"]*","result":"([a-z-]+)"/).map(\.1)
+    #expect(Set(results) == ["met"], "\(target)")
   }
 
   @Test func `a miss that rests on assumed clients changes no exit code`() throws {
@@ -124,7 +127,7 @@ import Testing
       return try Tool.run("analyze", "-", "--fail-on", "medium", input: spec)
     }
     let assumed = try analyze("")
-    #expect(assumed.code == 0 && assumed.output.contains("are assumed to be in every region"))
+    #expect(assumed.code == 0 && assumed.output.contains("clients are assumed in every region"))
     #expect(try analyze("from: [a, b]").code == 1)
   }
 

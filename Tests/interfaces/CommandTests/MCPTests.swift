@@ -140,6 +140,26 @@ import Testing
     #expect(text.contains("if_protected_write: operations.credit."))
   }
 
+  @Test func `a spec without stores gets the advice, and its design names the conflict`() throws {
+    let spec = """
+      dsdesign: 1
+      system: {name: Flags}
+      topology: {regions: {us: [a, b, c], eu: [a, b, c]}}
+      data: {flag: {}}
+      operations:
+        set: {from: [us, eu], writes: flag, requirements: {consistency: linearizable, on_partition: continue}}
+      """
+    let calls: [(String, Object)] = [
+      ("analyze", [:]), ("design", [:]), ("details", ["subject": "set"]),
+    ]
+    let answers = try Self.answers(calls.map { ($0, $1.merging(["text": spec]) { $1 }) })
+    try #require(answers.map(\.isError) == [false, false, false], "\(answers)")
+    let (advice, design) = (answers[0].text, answers[1].text)
+    #expect(advice.contains("  advice:\n") && advice.contains("## Implementation Steps"))
+    #expect(advice.contains("latest-while-cut-off") && !advice.contains("flag-db"))
+    #expect(design.contains("  conflicts:\n") && design.contains("product: "))
+  }
+
   @Test func `verify returns the trace and the verified fix`() throws {
     let spec = """
       dsdesign: 1

@@ -22,10 +22,9 @@ import Testing
     #expect(try Tool.run("design", Self.names, "--store", "my").code == 2)
   }
 
-  @Test func `an outline has its own table, and no order for the user's statements`() throws {
+  @Test func `the SQL for advice has the user's tables, and none that the spec lacks`() throws {
     let script = try Tool.run("design", "-", "--format", "sql", input: Self.texts).output
-    #expect(script.contains(#"CREATE TABLE "send_attempts""#) && !script.contains("'sending'"))
-    #expect(try Tool.run("analyze", "-", input: Self.texts).output.contains("`send-attempts`"))
+    #expect(script.matches(of: /CREATE TABLE "(\w+)"/).map(\.1) == ["order_texts"], "\(script)")
   }
 
   @Test func `a fix quotes the spec's names`() throws {

@@ -52,6 +52,17 @@ import Testing
     #expect(outcome.output.contains("outline: [intent-then-call]"))
   }
 
+  @Test func `a target keeps the findings and the results that its outline gave it`() throws {
+    let report = try json(["analyze", "0.3.0/target.yaml"])
+    let saved = try JSONSerialization.jsonObject(with: Data(text("0.3.0/report.json").utf8))
+    let then = Document(root: try #require(saved as? [String: Any]), code: 0)
+    #expect(
+      try report.entries("findings").map { $0["fingerprint"] as? String }
+        == then.entries("proposal", "findings").map { $0["fingerprint"] as? String })
+    #expect(
+      try report.entries("requirements").contains { $0["result"] as? String == "yours-to-build" })
+  }
+
   // MARK: Reports
 
   @Test(arguments: baselines)
@@ -110,11 +121,19 @@ import Testing
       })
   }
 
-  @Test func `the report of a proposal equals its spec, and its figures are reproduced`() throws {
+  /// The advice is not the design that version 0.3.0 proposed, so the two differ.
+  @Test func `the report of a proposal is compared with today's advice, figure by figure`() throws {
+    #expect(
+      try json(["diff", "0.3.0/report.json", "0.3.0/target.yaml"]).root["changed"] as? Bool == false
+    )
     let diff = try json(["diff", "0.3.0/report.json", "0.3.0/requirements.yaml"])
-    #expect(diff.code == 0 && diff.root["changed"] as? Bool == false)
+    let comparison = try #require(diff.root["comparison"] as? [String: Any])
+    #expect(
+      ["old", "new"].allSatisfy { (comparison[$0] as? [String: Any])?["proposal"] as? Bool == true }
+    )
     let outcome = try run("analyze", "0.3.0/requirements.yaml", "--verify", "0.3.0/report.json")
-    #expect(outcome.code == 0 && outcome.output.hasPrefix("36 of 36 "), "\(outcome.output)")
+    #expect(
+      outcome.code == 1 && outcome.output.starts(with: /[1-9]\d* of 36\s/), "\(outcome.output)")
   }
 
   // MARK: Configuration
@@ -203,11 +222,12 @@ import Testing
     #expect(outcome.output.contains(" of \(timings) timings"), "\(outcome.output)")
   }
 
-  @Test func `every saved result of a spec's comparisons is reproduced`() throws {
+  @Test func `the saved results of a proposal's comparisons are compared with today's`() throws {
     let outcome = try run(
       "bench", "--system", "0.3.0/requirements.yaml", "--rounds", "1", "--sample-time", "10us",
       "--baseline", "0.3.0/bench-system.json")
-    #expect(outcome.output.contains("All 36 results match"), "\(outcome.output)\(outcome.errors)")
+    #expect(
+      outcome.output.contains(/\d of \d+ results differ/), "\(outcome.output)\(outcome.errors)")
   }
 
   @Test func `a fault schedule runs, and simulation results can be merged`() throws {

@@ -9,16 +9,18 @@ import Testing
   }
 
   @Test(arguments: ["burst", "batch"], ["20,000", "'20k'"])
-  func `a count keeps its value when the designer rewrites the spec`(key: String, count: String)
+  func `a count keeps its value when design rewrites the spec`(key: String, count: String)
     throws
   {
-    func report(_ count: String) throws -> Substring {
+    func value(_ count: String) throws -> String {
       let text = spec(
         "operations:", "  post:", "    writes: [posts]", "    rate: 100/s", "    \(key): \(count)")
-      let output = try Tool.run("analyze", "-", "--evidence", "none", input: text).output
-      return try #require(output.firstMatch(of: /is planned for .*/)).output
+      let target = try Tool.run("design", "-", input: text).output
+      try #require(target.contains("product: "))
+      let fact = "system.operations[0].\(key == "batch" ? "batch.size" : key)"
+      return try Tool.run("query", "-", fact, input: target).output
     }
-    #expect(try report(count) == report("20000"))
+    #expect(try value(count) == "20000\n")
   }
 
   private func budget(_ text: String) throws -> Tool.Outcome {

@@ -1,3 +1,4 @@
+import Design
 import Evidence
 import Foundation
 import JSONDocument
@@ -11,9 +12,6 @@ import Testing
 @Suite struct BenchmarkTests {
   private static let fixtures = URL(fileURLWithPath: #filePath + "/../../../Fixtures").standardized
 
-  /// A hot key is compared only in a proposal that splits it.
-  private static let sampledTopics = Set(ComparisonTopic.allCases).subtracting([.hotKey])
-
   private func text(_ name: String) throws -> String {
     try String(contentsOf: Self.fixtures.appending(path: "\(name).yaml"), encoding: .utf8)
   }
@@ -24,7 +22,7 @@ import Testing
   }
 
   private func comparisons(_ spec: String) throws -> [Comparison] {
-    EvidenceSource(Report(try analyze(spec).analysis)).comparisons(depth: .quick).comparisons
+    EvidenceSource(try analyze(spec).presented).comparisons(depth: .quick).comparisons
   }
 
   @Test(arguments: [
@@ -37,7 +35,7 @@ import Testing
     name: String, decision: String, algorithm: String
   ) throws {
     let result = try analyze(try text("decisions/\(name)"))
-    let source = EvidenceSource(Report(result.analysis))
+    let source = EvidenceSource(result.presented)
     let evidence = source.comparisons(depth: .quick)
     let comparison = try #require(evidence.comparisons.first { $0.decision == decision })
     #expect(comparison.rows.indices.filter { comparison.rows[$0].isChosen } == [1])
@@ -75,7 +73,7 @@ import Testing
   @Test func `the simpler option of every comparison wins if nothing needs more`() throws {
     let source = EvidenceSource(Report(try analyze(try text("decisions/simple-options")).analysis))
     let all = source.comparisons(depth: .quick, all: true).comparisons
-    #expect(Set(all.filter(\.rows[0].isChosen).map(\.topic)) == Self.sampledTopics)
+    #expect(Set(all.filter(\.rows[0].isChosen).map(\.topic)) == Set(ComparisonTopic.allCases))
     #expect(source.comparisons(depth: .quick).comparisons.allSatisfy { !$0.rows[0].isChosen })
     #expect(
       all.contains {
@@ -86,7 +84,7 @@ import Testing
   @Test func `the summary has every decision, and fits one screen`() throws {
     let planner = try EvidenceSource.sample(seed: 1).planner(depth: .quick)
     let all = ComparisonTopic.allCases.compactMap { planner.comparison(of: $0) }
-    #expect(Set(all.map(\.topic)) == Self.sampledTopics)
+    #expect(Set(all.map(\.topic)) == Set(ComparisonTopic.allCases))
     let lines = DecisionSummary.table(all).text(width: 80).split(separator: "\n")
     #expect(lines.count < 24 && lines.allSatisfy { $0.count <= 80 && !$0.contains("–") })
   }
@@ -131,12 +129,13 @@ import Testing
     let rows = try figures(
       "data: {x: {}}\noperations: {put: {writes: [x], requirements: {survive: zone, recovery_time: 10s}}}"
     )
-    #expect(
-      rows.map(\.title).joined().contains(
-        /standby, a timeout of 30 s.*Raft, 2 of 3, a timeout of 1 s/))
-    #expect(
-      (30_000...35_000).contains(rows[0].values[0]) && (700...1_500).contains(rows[1].values[0])
-    )
+    try #require(
+      rows.count == 2 && rows[0].title.contains("standby") && rows[1].title.contains("Raft"))
+    let timeouts = try rows.map {
+      try #require($0.title.firstMatch(of: /a timeout of (\d+) s/).flatMap { Double($0.1) })
+    }
+    #expect((1...1.2).contains(rows[0].values[0] / 1_000 / timeouts[0]))
+    #expect((0.7...1.5).contains(rows[1].values[0] / 1_000 / timeouts[1]) && timeouts[1] < 10)
   }
 
   @Test func `gossip sends a constant number of messages, and heartbeats one for each member`()
@@ -146,24 +145,13 @@ import Testing
       """
       services: {agents: {instances: 501}}
       data: {x: {}}
-      failure_detection: {alive: {watches: agents, on_suspect: evict}}
+      failure_detection: {alive: {watches: agents, method: swim, timeout: 12s, on_suspect: evict}}
       operations: {put: {service: agents, writes: [x]}}
       """)
     #expect(rows.map(\.title) == ["All-to-all heartbeats", "SWIM"])
     #expect(abs(rows[0].values[1] - 500) < 25 && rows[1].values[1] < 3)
     // The suspicion timeout is 12 s.
     #expect(rows.allSatisfy { (10_000...20_000).contains($0.values[0]) })
-  }
-
-  @Test func `one row commits an update for each lock time, and split rows commit all`() throws {
-    let rows = try figures(
-      """
-      data: {stock: {class: inventory, items: 1, invariants: [non-negative]}}
-      operations: {take: {rate: 2000/s, writes: {stock: {update: decrement}}}}
-      """)
-    // A commit holds the row for 6.5 ms, and the queue takes one more second of the ten that are simulated.
-    #expect(abs(rows[0].values[0] - (1 - 1.1 / 0.0065 / 2_000)) < 0.01)
-    #expect(rows[1].values[0] == 0 && rows[1].values[1] < 13 && rows[1].values[2] > 2_000 * 0.0065)
   }
 
   @Test func `last write wins undoes half of the concurrent deletes, and remove wins none`() throws
@@ -178,7 +166,12 @@ import Testing
         touch: {from: [e, w], writes: [sessions]}
         leave: {from: [e, w], writes: {sessions: {update: delete}}}
       """
-    let rows = try #require(try comparisons(spec).first).rows
+    let design = try #require(try analyze(spec).presented.proposal?.written).analysis
+    let decision = Recommendations.Decision(
+      topic: "conflict-handling", option: "last-writer-wins-hlc", subjects: ["sessions"],
+      harm: .violation)
+    let planner = ComparisonPlanner(Recommendations(design, decisions: [decision]), depth: .quick)
+    let rows = try #require(planner.run().comparisons.first).rows
     let undone = rows.compactMap { $0.figures[0]?.value }
     #expect(abs(undone[0] - 0.5) < 0.05 && undone[1] == 0 && rows[1].isChosen)
   }
@@ -222,8 +215,9 @@ import Testing
   }
 
   @Test func `a proposal has no option in use, and reproduces its benchmark`() throws {
-    let result = try analyze(try text("designs/outgoing-webhooks"))
-    let evidence = EvidenceSource(Report(result.analysis)).comparisons(depth: .quick)
+    let result = try analyze(try text("../../templates/systems/requirements"))
+    let evidence = EvidenceSource(result.presented).comparisons(depth: .quick)
+    try #require(!evidence.comparisons.isEmpty)
     #expect(!evidence.comparisons.flatMap(\.rows).contains { $0.isInUse })
     let section = try #require(
       ReportedEvidence(evidence, file: "system.yaml").markdown(only: [0], concludes: false))

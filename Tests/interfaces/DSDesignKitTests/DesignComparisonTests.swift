@@ -28,7 +28,10 @@ import Testing
     let comparison = try proposed.compare(with: own)
     #expect(comparison.preferred == .old)
     #expect(comparison.old.missed.isEmpty && !comparison.new.missed.isEmpty)
-    #expect(comparison.new.dollarsPerMonth.lowerBound < comparison.old.dollarsPerMonth.lowerBound)
+    #expect(comparison.old.dollarsPerMonth == 0...0)
+    let saved = try analyze(text(proposed.design())).compare(with: own)
+    #expect(saved.preferred == .old)
+    #expect(saved.new.dollarsPerMonth.lowerBound < saved.old.dollarsPerMonth.lowerBound)
     #expect(comparison.old.p99Milliseconds["place"] != nil)
     #expect(comparison.markdown.contains("| `survive: zone` | met | **not met** |"))
     #expect(try own.compare(with: proposed).preferred == .new)
@@ -89,15 +92,16 @@ import Testing
     #expect(design.unmetRequests.isEmpty && !design.summary.contains("PostgreSQL"))
   }
 
-  @Test(arguments: [
-    ("spanner", "runs only on gcp"), ("cassandra", "transactions"), ("kafka", "broker"),
-  ])
-  func `a product that cannot be used gets a reason`(product: String, reason: String) throws {
+  @Test(arguments: [("spanner", false), ("kafka", false), ("cassandra", true)])
+  func `a product of another cloud or kind is not used, and an unfit one gets a reason`(
+    product: String, isUsed: Bool
+  ) throws {
     let spec = Self.requirements.replacing(
       "class: order", with: "class: order, invariants: [sum-preserved]")
     let design = try analyze(spec).design(with: [product])
-    #expect(design.unmetRequests.count == 1 && design.comparison == nil)
-    #expect(design.unmetRequests.joined().contains(reason), "\(design.unmetRequests)")
+    #expect(text(design).contains("product: \(product)") == isUsed)
+    #expect(design.unmetRequests.count == (isUsed ? 0 : 1) && (design.comparison != nil) == isUsed)
+    #expect(design.choices.contains { $0.contains("sum-preserved does not hold") } == isUsed)
   }
 
   @Test func `a declared store is not silently kept`() throws {

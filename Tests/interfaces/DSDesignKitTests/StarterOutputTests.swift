@@ -39,6 +39,7 @@ import Testing
     ),
     (
       """
+      system: {name: Sample, stage: production}
       requirements: {survive: node, recovery_time: 1m}
       topology: {regions: {r: {zones: [a, b]}}}
       services: {site: {instances: 2, runs_in: [r/a, r/b]}}
@@ -58,7 +59,8 @@ import Testing
   func `a small spec has whole documents that name the right parts`(body: String, phrase: String)
     throws
   {
-    let report = try check("dsdesign: 1\nsystem: {name: Sample}\n\(body)")
+    let system = body.hasPrefix("system:") ? "" : "system: {name: Sample}\n"
+    let report = try check("dsdesign: 1\n\(system)\(body)")
     #expect(report.contains(phrase))
   }
 
@@ -93,8 +95,8 @@ import Testing
   @discardableResult private func check(_ spec: String) throws -> String {
     let result = try Self.session.analyze(
       [SourceFile(name: "system.yaml", text: spec)], options: .init(today: "2026-01-01"))
-    let plain = Report(result.analysis)
-    var report = plain.describingTarget()
+    let plain = result.presented
+    var report = plain
     var data = report
     data.evidence = EvidenceSource(data).evidence(.init(), counterexamplesOf: result.analysis)
     report.evidence.comparisons = data.evidence.comparisons

@@ -191,22 +191,4 @@ import Testing
     let error = #expect(throws: DiagnosticError.self) { try design.sql() }
     #expect(error?.diagnostics.first?.message.contains("both become '\(identifier)'") == true)
   }
-
-  @Test(arguments: [("[]", true), ("[unique]", false)])
-  func `a table is partitioned only if that keeps its unique keys`(
-    invariants: String, isPartitioned: Bool
-  ) throws {
-    let text = """
-      dsdesign: 1
-      system: {name: Visits, stage: greenfield}
-      constraints: {required: [postgresql]}
-      data: {visits: {class: order, type: log, size: 1500GB, expires_after: 60d, invariants: \(invariants)}}
-      operations: {visit: {rate: 100/s, writes: [visits]}}
-      """
-    let design = try Session().analyze([SourceFile(name: "system.yaml", text: text)]).design()
-    let script = try #require(try design.sql().first { $0.dialect == "PostgreSQL" }).text
-    #expect(script.contains("PARTITION BY RANGE (created_at)") == isPartitioned)
-    #expect(script.contains("PRIMARY KEY (id, created_at)") == isPartitioned)
-    #expect(script.contains("prune-visits") != isPartitioned)
-  }
 }

@@ -28,7 +28,7 @@ import Testing
       why: It is written.
       sources: [{cite: abadi12}]
     """
-  static let decision = """
+  static let approach = """
     topic: stance
     for: operation
     asks: "What does {operation.name} do?"
@@ -36,15 +36,13 @@ import Testing
       wait:
         title: Wait
         summary: It waits.
-        supported: [{if: operation.is_write, strength: strong, why: It writes.}]
+        excluded: [{if: operation.is_write, why: It writes.}]
         learn: consensus
       refuse:
         title: Refuse
         summary: It refuses.
         simpler: wait
         costs: It refuses requests.
-    examples:
-      - {system: {a: 1}, chooses: {pay: wait}}
     """
   static let product = """
     product: box
@@ -62,7 +60,7 @@ import Testing
     managed: offered
     """
   static let files = [
-    "findings/a.yaml": finding, "requirements/a.yaml": requirement, "decisions/a.yaml": decision,
+    "findings/a.yaml": finding, "requirements/a.yaml": requirement, "approaches/a.yaml": approach,
     "products/a.yaml": product,
   ]
 
@@ -125,10 +123,6 @@ import Testing
       "findings/a.yaml", "category: retry-storm", "category: retry-strom",
       "3:13 there is no category 'retry-strom' (did you mean 'retry-storm'?)"),
     Mistake(
-      "decisions/a.yaml", "[{if: operation.is_write, strength: strong, why: It writes.}]",
-      "[" + String(repeating: "{if: 'true', strength: weak, why: So.}, ", count: 65) + "]",
-      "8:16 an option can have at most 64 arguments of one kind, not 65"),
-    Mistake(
       "findings/a.yaml", "severity: high", "severity: hihg",
       "4:13 'hihg' is not a valid severity (one of note, low, medium, high, critical)"),
     Mistake(
@@ -178,26 +172,10 @@ import Testing
       "requirements/a.yaml", "partition: refuse", "partitions: refuse",
       "4:57 requires has no field 'partitions' (did you mean 'partition'?)"),
     Mistake(
-      "decisions/a.yaml", "simpler: wait", "simpler: wiat",
-      "11:5 option 'refuse' refers to unknown option 'wiat' in 'simpler' (did you mean 'wait'?)"
-    ),
-    Mistake(
-      "decisions/a.yaml", "\n  - {system: {a: 1}, chooses: {pay: wait}}", " []",
-      "15:11 a decision needs at least one example"),
-    Mistake(
-      "decisions/a.yaml", "strength: strong", "strength: strongest",
-      "8:52 'strongest' is not a valid strength (one of weak, moderate, strong)"),
-    Mistake(
-      "decisions/a.yaml", "strength: strong, ", "",
-      "8:17 an argument needs 'strength'"),
-    Mistake(
-      "decisions/a.yaml", "pay: wait", "pay: wiat",
-      "16:37 'wiat' is not an option of this decision"),
-    Mistake(
-      "decisions/a.yaml", "learn: consensus", "learn: consensos",
+      "approaches/a.yaml", "learn: consensus", "learn: consensos",
       "9:12 there is no learning topic 'consensos' (did you mean 'consensus'?)"),
     Mistake(
-      "decisions/a.yaml", "title: Refuse", "titel: Refuse",
+      "approaches/a.yaml", "title: Refuse", "titel: Refuse",
       "11:5 an option has no field 'titel' (did you mean 'title'?)",
       "11:5 an option needs 'title'"),
     Mistake(
@@ -249,6 +227,12 @@ import Testing
     let (base, problems) = load([("findings/a.yaml", wrong + "\n" + other)])
     #expect(problems.count == 1)
     #expect(base.findings.map(\.id) == ["slow-read"])
+  }
+
+  @Test func `a file of weighted topics is an error that points to the tables`() {
+    let (_, problems) = load([("decisions/a.yaml", Self.approach)])
+    #expect(problems.map(\.severity) == [.error])
+    #expect(problems.first?.help?.contains("adviser/") == true)
   }
 
   @Test(arguments: ["notes/a.yaml", "a.yaml", "finding/a.yaml"])

@@ -11,7 +11,6 @@ import YAMLDocument
 
   @Test(arguments: [
     ("findings/a.yaml", "findings/b.yaml"), ("findings/a.yaml", "requirements/a.yaml"),
-    ("findings/a.yaml", "decisions/a.yaml"),
   ])
   func `a duplicate ID across files is reported with its first definition`(
     _ first: String, _ second: String
@@ -20,8 +19,6 @@ import YAMLDocument
       "findings/a.yaml": rule("twice"), "findings/b.yaml": "\n" + rule("twice"),
       "requirements/a.yaml": "\n"
         + replacing("writes-last", "twice", in: InvalidEntryTests.requirement),
-      "decisions/a.yaml": "\n"
-        + replacing("topic: stance", "topic: twice", in: InvalidEntryTests.decision),
     ]
     let (_, problems) = load([(first, texts[first]!), (second, texts[second]!)])
     #expect(problems.map(\.message) == ["the ID 'twice' is already in use"])
@@ -95,7 +92,7 @@ import YAMLDocument
       let checked = load([(path, text)]).0
       #expect(base.findings.map(\.when.source) == checked.findings.map(\.when.source))
       #expect(base.findings.map(\.message.source) == checked.findings.map(\.message.source))
-      #expect(base.decisions.map(\.asks.source) == checked.decisions.map(\.asks.source))
+      #expect(base.approaches.map(\.asks?.source) == checked.approaches.map(\.asks?.source))
       #expect(base.requirements.map(\.requires) == checked.requirements.map(\.requires))
       #expect(base.products.map(\.settings.count) == checked.products.map(\.settings.count))
       #expect(base.files.map(\.ids) == checked.files.map(\.ids))

@@ -1,4 +1,5 @@
 import Benchmarks
+import CommandReports
 import ReportBuilder
 import Testing
 

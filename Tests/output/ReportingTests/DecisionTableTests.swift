@@ -47,7 +47,8 @@ struct DecisionTableTests {
     }
     let broken = report.analysis.findings.compactMap(\.broken)
     for kept in report.result(.short).recommendation.value.kept {
-      #expect(!kept.aspect.kinds.contains(where: broken.contains), "\(kept.option) in\n\(spec)")
+      #expect(
+        kept.aspect?.kinds.contains(where: broken.contains) == false, "\(kept.option) in\n\(spec)")
     }
   }
 

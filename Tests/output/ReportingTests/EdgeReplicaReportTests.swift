@@ -20,6 +20,6 @@ struct EdgeReplicaReportTests {
           list: {service: till, from: [shop], reads: [sales]}
         """))
     #expect(text.contains("that were not yet sent") == isLocal, "\(text)")
-    #expect(text.contains("reaches a quorum before it is acknowledged") == !isLocal, "\(text)")
+    #expect(text.contains("`sell` must not lose data") == !isLocal, "\(text)")
   }
 }

@@ -1,7 +1,7 @@
 import Testing
 
-@testable import ReportBuilder
 @testable import HandbookPages
+@testable import ReportBuilder
 
 @Suite struct HandbookTests {
   private let handbook = Handbook(Sample.knowledge)
@@ -24,7 +24,7 @@ import Testing
         "floor-needs-agreement",
         ["## Required guarantees", "## Example", "## Sources", "## See also"]
       ),
-      ("transaction-pattern", ["## When it applies", "(`saga-orchestration`)", "## Examples"]),
+      ("transaction-pattern", ["(`saga-orchestration`)", "**Ruled out**", "**Costs.**"]),
       (
         "replication/consensus",
         ["**Ruled out**", "**Costs.**", "## Sources"]

@@ -137,18 +137,6 @@ struct MaintainerFixTests {
     #expect(setting?.value == consumer.messaging)
   }
 
-  @Test(arguments: [("", false), (", jitter: false", false), (", jitter: true", true)])
-  func `jitter is in use only if the spec says so`(jitter: String, isUsed: Bool) throws {
-    let report = try report(
-      """
-      services: {maps: {external: true, read_only: true}}
-      operations: {find: {calls: maps, idempotent: true, retries: {attempts: 3, backoff: exponential\(jitter)}}}
-      """)
-    let group = try #require(report.decisionGroups.first { $0.topic.id == "retries" })
-    #expect(group.option.id == "bounded-backoff")
-    #expect((group.current == group.choice) == isUsed)
-  }
-
   @Test func `the SQL for a scoped idempotency key uses its name`() throws {
     let analysis = try report(
       """

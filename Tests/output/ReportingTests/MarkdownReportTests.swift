@@ -76,11 +76,14 @@ import Testing
 
   @Test func `similar decisions and findings are grouped`() throws {
     let report = try Sample.starter("order-platform")
-    let keys = report.decisionGroups.map { "\($0.topic.id) \($0.choice) \($0.current ?? -1)" }
+    let keys = report.decisionGroups.map {
+      "\($0.topic.id) \($0.option.id) \($0.current?.id ?? "")"
+    }
     #expect(Set(keys).count == keys.count)
-    #expect(
-      report.decisionGroups.reduce(0) { $0 + $1.decisions.count } == report.analysis.decisions.count
-    )
+    let covered = report.decisionGroups.flatMap(\.choices).map {
+      "\($0.topic.id) \($0.subject.path)"
+    }
+    #expect(Set(covered).count == covered.count && covered.count > keys.count)
     #expect(
       report.findingGroups.reduce(0) { $0 + $1.findings.count } == report.analysis.findings.count)
   }

@@ -106,7 +106,7 @@ struct PlanTests {
         copy: {consumes: {Saved: bus}, writes: {words: {guard: version}}, idempotent: true}
         find: {reads: {words: {query: text}}}
       """, system: "stage: production, scale: {peak_rate: \(rate)/s, data_size: 1GB}")
-    #expect(report.simplerDesign?.design.stores.count == (isSimpler ? 1 : nil))
+    #expect(report.simplerDesign?.replaced == (isSimpler ? ["db", "bus"] : nil))
     #expect(report.target?.analysis.description.stores.names == ["db", "bus", "index"])
   }
 
@@ -125,19 +125,19 @@ struct PlanTests {
       """, system: "stage: legacy")
     let target = try #require(report.target)
     let phases = ["`browse`", "`confirm`", "`change`"].map { name in
-      target.migration.firstIndex { $0.contains(name) }
+      target.migration.phases.firstIndex { $0.contains(name) }
     }
     #expect(phases == [2, 3, 3])
     // The data changes its owner once, together with the writes.
     let owners = ["still `old`", "now \(hasDestination ? "`new`" : "the new store")"].map { owner in
-      target.migration.indices.filter {
-        target.migration[$0].contains("source of truth is \(owner)")
+      target.migration.phases.indices.filter {
+        target.migration.phases[$0].contains("source of truth is \(owner)")
       }
     }
     #expect(owners == [[0], [3]])
-    #expect((target.migrationQuestion == nil) == hasDestination)
+    #expect((target.migration.question == nil) == hasDestination)
     #expect(
-      target.migration.allSatisfy {
+      target.migration.phases.allSatisfy {
         $0.contains("You are done when") && !$0.contains("$")
       })
   }

@@ -17,22 +17,12 @@ import Testing
 
   @Test func `a saga is serializable only per step`() throws {
     let report = try Sample.starter("settlement-network")
-    let costs = report.decisionGroups.flatMap { group in
-      let bindings = report.analysis.facts.bindings(group.decisions[0].subject)
-      return group.option.costs.map { Prose(report.analysis).full($0, bindings) }
+    let costs = report.analysis.approachChoices.flatMap { choice in
+      let bindings = report.analysis.facts.bindings(choice.subject)
+      let saga = choice.topic.options.first { $0.id == "saga-orchestration" }
+      return (saga?.texts.costs ?? []).map { Prose(report.analysis).full($0, bindings) }
     }
     #expect(costs.contains { $0.contains("gives up the required serializability") })
-  }
-
-  @Test func `a reason covers every subject of its decision`() throws {
-    let report = try Sample.starter("collaborative-editor")
-    let group = try #require(
-      report.decisionGroups.first { $0.option.id == "bounded-staleness" && $0.isProposed })
-    let sections = DecisionSections(
-      report: report, prose: Prose(report.analysis), notes: Footnotes([:]))
-    let reason = try #require(sections.mainReason(group))
-    #expect(reason.contains("`open-document` has a staleness bound of 5 s."))
-    #expect(reason.contains("`check-access` has a staleness bound of 10 s."))
   }
 
   @Test func `the status shows a gap in a requirement other than consistency`() throws {

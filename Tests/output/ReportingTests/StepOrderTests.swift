@@ -169,18 +169,4 @@ struct StepOrderTests {
     ).flatMap(\.edits)
     #expect(edits.contains("stores.bus.settings.replication.factor: 3"))
   }
-
-  @Test func `the conflicts of a proposal are its first steps`() throws {
-    let result = try report(
-      """
-      topology: {regions: {us: [a, b, c], eu: [a, b, c]}}
-      data: {flag: {}}
-      operations:
-        set: {from: [us, eu], writes: [flag], requirements: {consistency: linearizable, on_partition: continue}}
-      """
-    ).describingTarget().result()
-    let (conflicts, steps) = (result.conflicts.value, result.plan.value.steps)
-    #expect(conflicts.map(\.step) == [1] && steps.count > 1)
-    #expect(steps.map(\.choice) == ["A"] + steps.dropFirst().map { _ in nil })
-  }
 }

@@ -1,3 +1,4 @@
+import Adviser
 import Analysis
 import DesignReview
 import Diagnostics
@@ -36,7 +37,7 @@ enum Sample {
   /// The knowledge with its examples.
   static let knowledge = KnowledgeBase.load(sources, schema: FactTypes.schema).0
 
-  /// The knowledge as the executable loads it. Decisions in other files count as the user's own.
+  /// The knowledge as the executable loads it. Tables in other files count as the user's own.
   private static let builtIn = KnowledgeBase.load(
     sources.map {
       KnowledgeSource(
@@ -44,12 +45,10 @@ enum Sample {
     }, schema: FactTypes.schema
   ).0
 
+  private static let tables = try? Tables(builtIn)
+
   static func report(_ yaml: String, name: String = "system.yaml") throws -> Report {
-    let file = SourceFile(name: name, text: yaml)
-    let (description, problems) = SystemDescription.read(file)
-    return Report(
-      Analyzer(knowledge: builtIn).analyze(
-        try #require(description, "\(problems.map(\.message))"), in: file))
+    try verified(SourceFile(name: name, text: yaml))
   }
 
   /// A report that includes the model checker's findings and fixes.
@@ -57,7 +56,7 @@ enum Sample {
     let (description, problems) = SystemDescription.read(file)
     let analysis = Analyzer(knowledge: builtIn).analyze(
       try #require(description, "\(problems.map(\.message))"), in: file)
-    return Report(analysis)
+    return Report(analysis) { tables }
   }
 
   static func short(_ report: Report) throws -> String {

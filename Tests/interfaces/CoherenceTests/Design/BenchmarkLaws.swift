@@ -1,5 +1,6 @@
 import Analysis
 import DSDesignKit
+import Design
 import Evidence
 import GeneratedSpecs
 import ReportBuilder
@@ -30,7 +31,6 @@ struct BenchmarkLaws {
       "Lease": ["Pause needed for a stale write", "Takeover after a crash", "Messages per write"],
       "Conflict resolution": ["Updates lost", "Lost in a partition", "Metadata"],
       "Delete against update": ["Deletes undone", "Later updates discarded"],
-      "Key": ["Updates timed out", "Median update", "Rows to read for a total"],
       "Clock": clock, "Causal clock": clock + ["Reads that miss the first write"],
       "Heartbeats": [
         "Pause taken for a crash", "Crash detected after", "Hourly false suspicions on such a link",
@@ -58,10 +58,11 @@ struct BenchmarkLaws {
       for row in comparison.rows where costs(of: row) != costs(of: chosen) {
         #expect(zip(costs(of: row), costs(of: chosen)).contains { $0 > $1 }, told)
       }
-      guard report.isProposal, comparison.title.contains(/leader|its node/),
+      guard let design = report.proposal?.written?.analysis,
+        comparison.title.contains(/leader|its node/),
         let outage = chosen.figures.first(where: { ["outage", "failover"].contains($0?.id) })??
           .value,
-        let pause = report.analysis.numbers.operations.flatMap(\.losses).filter({ loss, outcome in
+        let pause = design.numbers.operations.flatMap(\.losses).filter({ loss, outcome in
           loss.kind == .node && loss.component == comparison.subject && outcome.state == .pauses
         }).map(\.outcome.pauseSeconds).max()
       else { continue }

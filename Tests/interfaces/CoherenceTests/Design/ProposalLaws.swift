@@ -1,184 +1,199 @@
-import DSDesignKit
-import Design
+import Adviser
+import Checklist
+import CommandReports
+import DesignReview
 import Diagnostics
 import GeneratedSpecs
 import JSONDocument
-import JSONReports
 import ReportBuilder
-import ReportDiff
+import ReportModel
+import SchemaChecking
 import TestScale
 import Testing
 
-/// The reports on generated requirements agree with those on their targets.
+@testable import DSDesignKit
+@testable import Design
+
+/// The report, the JSON, the review and the target of a spec without stores describe one design.
 struct ProposalLaws {
-  private struct Proposal {
+  private struct Advised {
     let given: Sample
-    let design: TargetDesign
-    /// The spec that the designer wrote, parsed again.
+    let proposal: Proposal
+    /// The spec that `design` writes, parsed again.
     let target: Sample
     let json: JSONValue
     let markdown: String
   }
 
   private static let seeds = 0..<scaled(240, quick: 16)
-  private static let designs = seeds.map { seed in
+  private static let specs = seeds.map { seed in
     SharedFixture {
       let spec =
         switch seed % 4 {
         case 0: RequirementsGenerator.spec(seed: seed)
         case 1: WorkflowGenerator.spec(seed: seed)
-        default: TextbookProblem(seed * 7919 % TextbookProblem.count).spec
+        case 2: TextbookProblem(seed * 7919 % TextbookProblem.count).spec
+        default: AdviceGenerator.spec(seed: seed)
         }
       let sample = try Sample(spec)
-      let (design, json) = (try #require(sample.result.presented.target), sample.report)
-      let text = json[at: "proposal"][at: "files"].list.map { $0[at: "text"].word }.joined()
-      return Proposal(
-        given: sample, design: design,
-        target: try Sample(SourceFile(name: Designer.fileName, text: text)), json: json,
-        markdown: try markdown(of: sample))
+      return Advised(
+        given: sample, proposal: try #require(sample.result.presented.proposal),
+        target: try Sample(sample.result.design().files[0]), json: sample.result.json,
+        markdown: try sample.result.report(options: .init(evidence: .quick)))
     }
   }
 
-  @Test(arguments: seeds) func `a proposal's JSON is that of the spec that it proposes`(seed: Int)
+  private static let schema = SharedFixture {
+    let file = SourceFile(name: "schema.json", text: BuiltIn.template("report/report.schema.json"))
+    return try #require(JSONReader.read(file).0)
+  }
+
+  private static let sections = ["stores", "coordination", "services", "data", "operations"]
+
+  @Test(arguments: seeds) func `the report has the five sections, none of them empty`(seed: Int)
     throws
   {
-    let proposal = try Self.designs[seed].get()
-    let (own, other, text) = (proposal.json, proposal.target.report, proposal.target.text)
-    let relaxed = own[at: "requirements"].list.prefix(proposal.design.relaxed.count)
-    #expect(relaxed.allSatisfy { $0[at: "result"] == "not-met" })
+    let parts = try Self.specs[seed].get().markdown.components(separatedBy: "\n## ").dropFirst()
+    let lines = parts.map { $0.split(separator: "\n") }
     #expect(
-      own[at: "requirements"].list.dropFirst(relaxed.count) == other[at: "requirements"].list[...],
-      "\(text)")
-    if relaxed.isEmpty {
-      #expect(own[at: "verdict"] == other[at: "verdict"], "\(text)")
-    } else {
-      #expect(own[at: "verdict"][at: "approved"] == false)
-    }
-    for key in [
-      "operations", "stores", "numbers", "budgets", "first_bottleneck", "verification",
-      "assumptions",
-    ] {
-      #expect(
-        own[at: key].withoutLocations == other[at: key].withoutLocations, "\(key) of\n\(text)")
-    }
-    #expect(
-      own[at: "proposal"][at: "findings"].list.map { $0[at: "fingerprint"].word }
-        == proposal.target.result.findings.map(\.fingerprint))
-    #expect(
-      own[at: "findings"].list.map { $0[at: "fingerprint"].word }
-        == proposal.given.result.findings.map(\.fingerprint))
+      lines.map { $0[0] } == [
+        "Context Assessment", "Recommended Approach", "Implementation Steps",
+        "Trade-offs and Considerations", "Next Steps",
+      ])
+    #expect(lines.allSatisfy { $0.count > 1 })
   }
 
-  @Test(arguments: seeds) func `a proposal's tables are those of the spec that it proposes`(
+  @Test(arguments: seeds) func `no requirement is met, and nothing is approved or estimated`(
     seed: Int
   ) throws {
-    let proposal = try Self.designs[seed].get()
-    let (own, other) = (proposal.markdown, try markdown(of: proposal.target))
-    let results = rows(of: "requirement", in: own)
-    let relaxed = results.prefix {
-      $0.dropFirst() == [
-        "**not met**", "It conflicts with another requirement, so this design relaxes it.",
-      ]
-    }
-    #expect(relaxed.isEmpty == proposal.design.relaxed.isEmpty)
-    #expect(
-      results.dropFirst(relaxed.count) == rows(of: "requirement", in: other)[...],
-      "\(proposal.target.text)")
-    #expect(
-      rows(of: "failure", in: own) == rows(of: "failure", in: other), "\(proposal.target.text)")
-    for row in proposal.json[at: "requirements"].list where row[at: "basis"].exists {
-      let reason = row[at: "reason"].word
-      #expect(
-        results.contains { reason.hasPrefix($0[2].replacing("`", with: "")) },
-        "\(reason) is not in\n\(own)")
-    }
+    let advised = try Self.specs[seed].get()
+    let results = advised.json[at: "requirements"].list.map { $0[at: "result"].word }
+    #expect(Set(results).isSubset(of: ["yours-to-build", "not-met", "not-shown"]))
+    #expect(results.count == advised.given.result.analysis.requirements.stated.count)
+    #expect(!advised.markdown.contains(/\| \**met( if)?\** \||\$\d/))
+    #expect(advised.json[at: "verdict"][at: "approved"] == false)
+    let estimates = ["operations", "stores", "numbers", "budgets", "questions", "verification"]
+    #expect(estimates.filter { advised.json[at: $0].exists } == [])
   }
 
-  /// The first three cells of each row of the table with this first heading.
-  private func rows(of heading: String, in markdown: String) -> [[String]] {
-    markdown.split(separator: "\n", omittingEmptySubsequences: false).drop {
-      !$0.hasPrefix("| \(heading) |")
-    }
-    .prefix { $0.hasPrefix("|") }.dropFirst(2).flatMap { line in
-      let cells = line.dropFirst(2).dropLast(2).split(separator: " | ").prefix(3).map(String.init)
-      // Requirements with the same result share a row, unless a further column tells them apart.
-      let names = cells[0].split(separator: "; ").flatMap { part in
-        let sides = part.split(separator: " for ", maxSplits: 1)
-        return heading == "failure"
-          ? [String(part)]
-          : sides[0].matches(of: /`[^`]+`/).map { "\($0.0) \(sides.dropFirst().joined())" }
+  @Test(arguments: seeds) func `the verdict follows from the findings and the open choices`(
+    seed: Int
+  ) throws {
+    let advised = try Self.specs[seed].get()
+    let (json, text) = (advised.json, advised.given.text)
+    let conflicts = json[at: "conflicts"].list
+    let isSerious = advised.given.claims.contains { $0.severity >= .high && !$0.isPresumed }
+    let isOpen = json[at: "approach"][at: "decisions"].list.contains { $0[at: "open_key"].exists }
+    let status =
+      isSerious || !advised.proposal.unfitProducts.isEmpty
+      ? "not-ready" : isOpen || !conflicts.isEmpty ? "incomplete" : "recommended"
+    #expect(json[at: "verdict"][at: "status"].word == status, "\(text)")
+    #expect(conflicts.isEmpty == advised.proposal.conflicts.isEmpty, "\(text)")
+    #expect(advised.proposal.conflicts.allSatisfy { $0.rule.severity >= .high }, "\(text)")
+    #expect(
+      advised.given.result.findings.allSatisfy { $0.isPresumed == $0.assumesClients }, "\(text)")
+    let missed = json[at: "requirements"].list.filter { $0[at: "result"] == "not-met" }
+    let givenUp = conflicts.flatMap { $0[at: "requirements"].words }
+    #expect(
+      missed.allSatisfy { row in givenUp.contains { row[at: "path"].word.contains($0) } }, "\(text)"
+    )
+    #expect(advised.markdown.contains("| not met |") == !missed.isEmpty, "\(text)")
+  }
+
+  @Test(arguments: seeds) func `every document uses only the user's names`(seed: Int) throws {
+    let advised = try Self.specs[seed].get()
+    let added = Self.sections.flatMap { section in
+      advised.target.spec[at: section].entries.map(\.key).filter {
+        !advised.given.spec[at: section][at: $0].exists
       }
-      return names.map { [$0] + cells.dropFirst() }
+    }
+    let result = advised.given.result.presented.result(.full)
+    let documents =
+      try [
+        advised.markdown, advised.given.result.report(options: .init(detail: .full)),
+        MarkdownReview(Review(result)).render(
+          template: SourceFile(name: "", text: BuiltIn.template("report/review.mustache")),
+          partials: BuiltIn.partials),
+      ] + RecordFolder(result, files: []).changes().map(\.text)
+    #expect(!added.isEmpty)
+    for text in documents {
+      #expect(added.filter { text.contains("`\($0)`") } == [], "\(advised.given.text)\n\(text)")
     }
   }
 
-  @Test(arguments: seeds)
-  func `the proposed spec has no warning, and designing it again changes nothing`(seed: Int) throws
-  {
-    let proposal = try Self.designs[seed].get()
-    let target = proposal.target
-    #expect(target.result.warnings.isEmpty, "\(target.text)")
-    #expect(try target.result.design().files.map(\.bytes) == [target.file.bytes], "\(target.text)")
-    #expect(Score(target.result.analysis).cost.total == proposal.design.score.cost.total)
+  @Test(arguments: seeds) func `the JSON fits its schema, and has the files that design writes`(
+    seed: Int
+  ) throws {
+    let advised = try Self.specs[seed].get()
+    #expect(try SchemaChecker(Self.schema.get()).problems(of: advised.json) == [])
+    let target = advised.json[at: "target"]
+    #expect(target[at: "files"].list.map { $0[at: "text"].word } == [advised.target.text])
+    #expect(
+      target[at: "open"].words == advised.target.result.analysis.majorFindings.map(\.fingerprint))
+    let steps = advised.json[at: "plan"].list.map { $0[at: "step"] }
+    #expect(steps == steps.indices.map { JSONValue($0 + 1) })
   }
 
-  @Test(arguments: seeds) func `the headline, the table and the JSON have one verdict`(seed: Int)
+  @Test(arguments: seeds) func `the target is a design without an outline or a new warning`(
+    seed: Int
+  )
     throws
   {
-    let proposal = try Self.designs[seed].get()
-    let (report, json) = (proposal.markdown, proposal.json)
-    let isMissed = json[at: "requirements"].list.contains { $0[at: "result"] == "not-met" }
+    let advised = try Self.specs[seed].get()
+    let target = advised.target
+    #expect(target.result.presented.proposal == nil, "\(target.text)")
+    let warnings = Set(target.result.warnings.map(\.message))
     #expect(
-      report.contains(/\*\*It does not meet `|no design that meets `|it relaxes `/) == isMissed)
-    #expect(
-      report.contains(/\| \*\*not met\*\* \| (?!It conflicts with)/)
-        == report.contains(/\*\*It does not meet `|no design that meets `/))
-    #expect(
-      report.contains(/steps only outline|is an outline, which/)
-        == proposal.target.text.contains("outline: "))
-    #expect(
-      !report.contains("It meets every requirement.") || json[at: "verdict"][at: "approved"] == true
-    )
-    #expect(
-      report.contains("No product in the catalog") == (proposal.design.noProductReason != nil))
+      warnings.subtracting(advised.given.result.warnings.map(\.message)) == [], "\(target.text)")
+    #expect(target.result.analysis.facts.graph.data.allSatisfy { !$0.stores.isEmpty })
+    #expect(!target.text.contains("outline:"), "\(target.text)")
   }
 
-  @Test(arguments: seeds) func `the report lists every serious finding`(seed: Int) throws {
-    let proposal = try Self.designs[seed].get()
-    let (serious, report) = (
-      proposal.target.result.findings.filter { $0.rule.severity >= .high }, proposal.markdown
-    )
-    #expect(serious.map(\.rule.id).filter { !report.contains("`\($0)`") } == [], "\(report)")
-    #expect(
-      serious.isEmpty
-        || report.contains(/open problem|no design that meets `|\*\*It does not meet `/))
-  }
-
-  @Test(arguments: seeds) func `every decision of the review is that of the target`(seed: Int)
+  /// A target is a spec with stores, so `design` applies the plan for the findings that it left open.
+  @Test(arguments: seeds) func `designing a target again only patches its open findings`(seed: Int)
     throws
   {
-    let proposal = try Self.designs[seed].get()
-    let (given, design, target) = (proposal.given, proposal.design, proposal.target)
-    let report = proposal.json
-    let decisions = given.result.presented.decisionGroups.flatMap(\.decisions)
-    #expect(!decisions.isEmpty)
-    for decision in decisions {
-      let (topic, subject) = (decision.topic.id, decision.subject.name)
-      let built = target.result.analysis.decisions.first {
-        $0.topic.id == topic && $0.subject.name == subject
+    let advised = try Self.specs[seed].get()
+    let (target, open) = (advised.target, advised.json[at: "target"][at: "open"].words)
+    let again = try target.result.design()
+    #expect(again.target.products.isEmpty && again.isChanged == !again.target.fixes.isEmpty)
+    #expect(again.isChanged || again.files.map(\.bytes) == [target.file.bytes], "\(target.text)")
+    #expect(!open.isEmpty || !again.isChanged, "\(target.text)")
+  }
+
+  @Test(arguments: seeds) func `the target keeps the user's requirements, states and jobs`(
+    seed: Int
+  )
+    throws
+  {
+    let advised = try Self.specs[seed].get()
+    let (given, target) = (advised.given.spec, advised.target.spec)
+    #expect(given[at: "requirements"] == target[at: "requirements"])
+    let kept = [
+      "data": ["invariants", "states", "transient", "expires_after"],
+      "operations": ["requirements", "every", "called_by", "rate"],
+    ]
+    for (section, keys) in kept {
+      for (name, entry) in given[at: section].entries {
+        let after = target[at: section][at: name]
+        let changed = keys.filter { entry[at: $0].exists && entry[at: $0] != after[at: $0] }
+        #expect(after.exists && changed == [], "\(name) in\n\(advised.target.text)")
       }
-      let inSpec = built.flatMap { built in built.current.map { built.topic.options[$0].id } }
-      let chosen = design.choices.first { $0.topic == topic && $0.subject == subject }?.id
-      let option = decision.option.id
-      let outlined = design.approach.decisions.first {
-        $0.isToImplement && $0.topic.id == topic && $0.subjects.contains(subject)
-      }
-      #expect(option == outlined?.option.id ?? inSpec, "\(topic)@\(subject) in\n\(target.text)")
-      #expect(option == chosen ?? option, "\(topic)@\(subject) in\n\(given.text)")
     }
-    #expect(
-      report[at: "target"][at: "files"].list.map { Array($0[at: "text"].word.utf8) }
-        == (try given.result.design().files.map(\.bytes)))
+  }
+
+  @Test(arguments: seeds) func `the checklist asks the open choices, and then the eight failures`(
+    seed: Int
+  ) throws {
+    let advised = try Self.specs[seed].get()
+    let report = try Session().analyze([advised.given.file]).presented
+    let checklist = SystemChecklist(report.analysis, plan: ChecklistPlan(report), today: nil)
+    let asked = checklist.state(with: [:]).remaining.map(\.question)
+    let forks = advised.proposal.advice.decisions.count { $0.fork != nil }
+    #expect(asked.prefix(forks).allSatisfy { $0.declaration?.alternative.isEmpty == false })
+    let failures = checklist.items.filter(\.item.isAlwaysCovered).map(\.item.id)
+    #expect(asked.dropFirst(forks).compactMap(\.item).sorted() == failures.sorted())
+    #expect(asked.count == forks + 8)
   }
 
   @Test func `equal stores get equal fixes, even behind stores that have none`() throws {
@@ -200,29 +215,6 @@ struct ProposalLaws {
     for index in 3..<products.count {
       let settings = target.spec[at: "stores"][at: "s\(index)"][at: "settings"]
       #expect(settings[at: "synchronous_standby_names"].exists, "s\(index) in\n\(target.text)")
-    }
-  }
-}
-
-/// The default report, without simulations.
-func proposal(on text: String) throws -> String { try markdown(of: Sample(text)) }
-
-private func markdown(of sample: Sample) throws -> String {
-  var options = ReportOptions()
-  options.evidence = .none
-  return try sample.result.report(options: options)
-}
-
-extension JSONValue {
-  /// The value without source locations, which a proposal maps to the user's spec.
-  fileprivate var withoutLocations: JSONValue {
-    switch self {
-    case .array(let items): .array(items.map(\.withoutLocations))
-    case .object:
-      .object(
-        JSONObject(
-          entries.filter { $0.key != "location" }.map { ($0.key, $0.value.withoutLocations) }))
-    default: self
     }
   }
 }

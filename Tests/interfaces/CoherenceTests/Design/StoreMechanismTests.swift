@@ -42,7 +42,7 @@ struct StoreMechanismTests {
     #expect(try results(spec(store(read: 2), get: own)) == ["met"])
     #expect(try results(spec(store(read: 1), get: own)) == ["not-met"])
     #expect(try results(spec(store(read: 1), get: "session_by: leader, \(own)")) == ["not-met"])
-    let report = try proposal(on: spec(store(read: 1), get: own))
+    let report = try markdown(on: spec(store(read: 1), get: own))
     #expect(report.contains("R + W = 3 is not above N = 3"))
     #expect(report.contains("wait for 2 replicas") && !report.contains("primary"))
     let declared = store(read: 1, "reads: linearizable, writes: linearizable, ")
@@ -54,7 +54,7 @@ struct StoreMechanismTests {
     let text = spec(
       "product: custom, replicas: 4, replication: raft", put: "requirements: {data_loss: none}")
     #expect(try results(text) == ["met"])
-    #expect(try proposal(on: text).contains("Neither region has a majority"))
+    #expect(try markdown(on: text).contains("Neither region has a majority"))
   }
 
   @Test(arguments: [["eu", "us"], ["eu", "phone"]])
@@ -98,7 +98,7 @@ struct StoreMechanismTests {
       put: "requirements: {survive: region, latency: {p99: 50ms}}"
     ).replacing(", phone: {kind: device}", with: "")
     #expect(try results(text) == ["not-met"])
-    #expect(try !proposal(on: text).contains("operator fails over"))
+    #expect(try !markdown(on: text).contains("operator fails over"))
   }
 
   @Test func `an omitted replication factor verifies nothing`() throws {
@@ -146,7 +146,7 @@ struct StoreMechanismTests {
     let text = spec(
       "product: mongodb, \(Self.three)",
       get: "reads_from: leader, requirements: {session: [read-your-writes]}")
-    #expect(try proposal(on: text).contains("A deposed leader"))
+    #expect(try markdown(on: text).contains("A deposed leader"))
   }
 
   @Test func `a setting is preferred to a migration`() throws {
@@ -155,7 +155,7 @@ struct StoreMechanismTests {
         "product: 'valkey:9.0', \(Self.three), settings: {service: elasticache, cluster-enabled: 'yes', MultiAZEnabled: true, maxmemory-policy: noeviction\(more)}",
         put: "requirements: {data_loss: none, survive: zone}")
     }
-    let report = try proposal(on: text(""))
+    let report = try markdown(on: text(""))
     #expect(report.contains("set `Durability` to `sync`") && !report.contains("No configuration"))
     #expect(try results(text(", Durability: sync")) == ["met"])
   }
@@ -169,18 +169,18 @@ struct StoreMechanismTests {
   func `the report describes the store as it is configured`(
     store: String, said: String, unsaid: String
   ) throws {
-    let report = try proposal(on: spec(store, item: "class: session"))
+    let report = try markdown(on: spec(store, item: "class: session"))
     #expect(report.contains(said) && !report.contains(unsaid), "\(report)")
   }
 
   @Test func `a store without data is said to be unused`() throws {
     let text = spec("product: postgresql, \(Self.three)}, spare: {product: redis, replicas: [eu/a]")
-    let report = try proposal(on: text)
+    let report = try markdown(on: text)
     #expect(report.contains(/No data item[^.]*`spare`/) && !report.contains("for `spare`"))
   }
 
   @Test func `an unconfirmed publish can be lost, even if that is tolerated`() throws {
-    let report = try proposal(
+    let report = try markdown(
       on: """
         dsdesign: 1
         system: Example

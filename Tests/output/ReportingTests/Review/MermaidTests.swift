@@ -1,8 +1,8 @@
 import Markup
 import Testing
 
-@testable import ReportBuilder
 @testable import DesignReview
+@testable import ReportBuilder
 
 /// Diagrams stay valid for any names in a spec. `scripts/check/check-mermaid.sh` renders them.
 @Suite struct MermaidTests {
@@ -32,7 +32,7 @@ import Testing
   }
 
   @Test func `the topology marks what the target changes`() throws {
-    let review = Review(try Sample.starter("iot-telemetry").describingTarget().result(.short))
+    let review = Review(try Sample.starter("iot-telemetry").result(.short))
     #expect(review.topology.mermaid.contains("readings-log #183; to add"))
     #expect(review.topologyChanges?.contains("| `readings-log` |") == true)
   }

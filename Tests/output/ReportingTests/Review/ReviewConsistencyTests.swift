@@ -63,7 +63,7 @@ import Testing
     let replication = try #require(
       groups.first { $0.topic.id == "replication" && $0.subjectNames == "`feed-db`" })
     #expect(replication.option.id == "leaderless-quorum")
-    #expect(replication.current == replication.choice)
+    #expect(!replication.isProposed)
   }
 
   @Test(arguments: Sample.starters)
@@ -74,5 +74,4 @@ import Testing
     }
     #expect(review.questions.value.items.count >= count ?? 1)
   }
-
 }

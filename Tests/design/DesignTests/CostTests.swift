@@ -6,8 +6,8 @@ import Testing
 
 @testable import Design
 
-/// The prices and the ranking of complete specs.
-struct ScoreTests {
+/// The prices of the products that a spec declares.
+struct CostTests {
   private func spec(_ body: String, provider: String = ", provider: 'aws:eu-west-1'") -> String {
     """
     dsdesign: 1
@@ -42,18 +42,20 @@ struct ScoreTests {
       """)
   }
 
+  private func estimate(_ analysis: Analysis) -> CostEstimate {
+    CostEstimate(analysis.facts, analysis.knowledge)
+  }
+
   private func dollars(_ cost: CostEstimate, _ name: String) throws -> Double {
     try #require(cost.lines.first { $0.name == name }).dollars
   }
-
-  // MARK: Prices
 
   @Test func `a database costs its nodes, disks and backups`() throws {
     let own = try prices([
       "rds": "vcpu: 50, gb: 0.1, backup_gb: 0.05",
       "aws": "burstable_vcpu: 12, balancer: 20, million_balanced: 0",
     ])
-    let cost = Score(try analyze(shop(), in: own)).cost
+    let cost = try estimate(analyze(shop(), in: own))
     // 2 nodes × 2 vCPUs × $50, 2 disks × 150 GB × $0.10, and 100 GB × $0.05 of backups.
     #expect(abs(try dollars(cost, "db") - 235) < 0.01)
     // 3 instances × 2 burstable vCPUs × $12, which suffice for 200 requests/s, and a load balancer.
@@ -76,7 +78,7 @@ struct ScoreTests {
     ])
     // A month has 2.628 million seconds. A write takes 3 units of 1 KB, and a read 1 unit of 4 KB.
     let (writes, reads, storage) = (5 * 2.628 * 3, 50 * 2.628 * 0.1, 25.0)
-    let cost = Score(try analyze(text, in: own)).cost
+    let cost = try estimate(analyze(text, in: own))
     #expect(abs(try dollars(cost, "table") - (writes + reads + storage)) < 0.01)
   }
 
@@ -85,7 +87,7 @@ struct ScoreTests {
     let listed = try #require(PriceList(builtIn.knowledge).entry(.vcpu, of: "rds")?.tiers[.vcpu])
       .cost(of: 1)
     let own = try analyze(shop(), in: prices(["rds": "vcpu: 1000"]))
-    #expect(abs(Score(own).cost.total - Score(builtIn).cost.total - 4 * (1000 - listed)) < 0.01)
+    #expect(abs(estimate(own).total - estimate(builtIn).total - 4 * (1000 - listed)) < 0.01)
   }
 
   @Test func `each part of a quantity costs the price of its tier`() {
@@ -101,8 +103,8 @@ struct ScoreTests {
       data: {notes: {store: table, size: 1GB, item_size: 500B}}
       operations: {put: {service: app, writes: [notes], rate: 5k/s, per_day: 2.4M}}
       """)
-    let cost = Score(try analyze(text, in: prices(["dynamodb": "million_writes: 1, stored_gb: 0"])))
-      .cost
+    let cost = try estimate(
+      analyze(text, in: prices(["dynamodb": "million_writes: 1, stored_gb: 0"])))
     // A month has 730 hours, each with 100,000 writes.
     #expect(abs(cost.total - 73) < 0.2)
   }
@@ -113,7 +115,7 @@ struct ScoreTests {
     let products = Set(offered).sorted() + ["homegrown"]
     let stores = products.map { "s-\($0): {product: \($0)}" } + ["unnamed: {}"]
     let body = "stores: {\(stores.joined(separator: ", "))}\noperations: {idle: {}}"
-    let cost = Score(try analyze(spec(body, provider: provider))).cost
+    let cost = try estimate(analyze(spec(body, provider: provider)))
     #expect(cost.lines.count == stores.count)
     #expect(cost.lines.filter { !($0.dollars > 0) }.map(\.name) == [])
   }
@@ -121,8 +123,8 @@ struct ScoreTests {
   @Test func `a site without a cloud gets a labeled proxy price`() throws {
     let body =
       "stores: {db: {product: mysql, replicas: [eu/a, eu/b, eu/c]}}\noperations: {idle: {}}"
-    let cloud = try #require(Score(analyze(spec(body))).cost.lines.first)
-    let site = try #require(Score(analyze(spec(body, provider: ""))).cost.lines.first)
+    let cloud = try #require(estimate(analyze(spec(body))).lines.first)
+    let site = try #require(estimate(analyze(spec(body, provider: ""))).lines.first)
     #expect(site.isProxy && !cloud.isProxy)
     #expect(site.dollars == cloud.dollars)
   }
@@ -132,72 +134,18 @@ struct ScoreTests {
     #expect(CostEstimate.rangeText(0.2) == "under $10")
   }
 
-  // MARK: Ranking
-
-  @Test func `a flaw is worse than a missed requirement, which is worse than any cost`() throws {
-    let required = "requirements: {survive: zone}"
-    let expensive = try prices(["rds": "vcpu: 100000"])
-    let flawed = Score(try analyze(shop("\(required)\nconstraints: {forbidden: [rds]}")))
-    let missing = Score(try analyze(shop(required, replicas: "eu/a")))
-    let costly = Score(try analyze(shop(required), in: expensive))
-    let cheap = Score(try analyze(shop(required)))
-    #expect(flawed.flaws.map(\.kind) == [.forbidden])
-    #expect(missing.flaws.isEmpty && missing.shortfalls.contains { $0.requirement == "survive" })
-    #expect(costly.isSound && cheap.isSound)
-    #expect(Score.ranking([flawed, missing, costly, cheap]) == [3, 2, 1, 0])
-  }
-
-  @Test(arguments: [("availability, cost", 0), ("cost, availability", 1)])
-  func `the priorities decide between two missed requirements`(order: String, best: Int) throws {
-    let header = """
-      priorities: [\(order)]
-      requirements: {survive: zone, data_loss: 1d}
-      constraints: {budget: $3000/month}
-      """
-    let own = try prices(["rds": "vcpu: 1000"])
-    let scores = try ["eu/a, eu/b", "eu/a"].map {
-      Score(try analyze(shop(header, replicas: $0), in: own))
+  @Test func `a larger overrun of the budget is a larger shortfall`() throws {
+    let sizes = try [10, 300, 100_000].map { dollars in
+      Shortfall.all(in: try analyze(shop("constraints: {budget: $\(dollars)/month}")))
+        .first { $0.requirement == "budget" }?.size ?? 0
     }
-    let missed = scores.map { $0.shortfalls.filter { $0.size > 0 }.map(\.requirement) }
-    #expect(missed == [["budget"], ["survive"]])
-    #expect(Score.ranking(scores).first == best)
-  }
-
-  @Test func `a small miss is better than a large one`() throws {
-    let scores = try [10, 300].map {
-      Score(try analyze(shop("constraints: {budget: $\($0)/month}")))
-    }
-    #expect(scores.allSatisfy { !$0.isSound })
-    #expect(Score.ranking(scores) == [1, 0])
-  }
-
-  /// The design with two parts costs $1,000, besides the store that both designs may share.
-  @Test(arguments: [(1290, false, true), (1310, false, false), (1310, true, false)])
-  func `fewer parts win within 1.3 times the cost that is not shared`(
-    price: Int, sharesStore: Bool, isSimplerBetter: Bool
-  ) throws {
-    let flat = "stored_gb: 0, million_writes: 0, million_reads: 0"
-    let own = try prices([
-      "dynamodb": "base: \(price), \(flat)", "s3": "base: 500, \(flat)",
-      "sqs": "base: 500, \(flat)",
-      "kinesis": "base: 50000", "kind/key-value": "operating: 0", "kind/objects": "operating: 0",
-      "kind/queue": "operating: 0",
-    ])
-    let scores = try [["s3", "sqs"], ["dynamodb"]].map { products -> Score in
-      let stores = (products + (sharesStore ? ["kinesis"] : [])).map { "\($0): {product: \($0)}" }
-      let body = "stores: {\(stores.joined(separator: ", "))}\noperations: {idle: {}}"
-      return Score(try analyze(spec(body), in: own))
-    }
-    try #require(scores[0].levels == scores[1].levels)
-    try #require(
-      abs(scores[1].cost.ownership - scores[0].cost.ownership - Double(price - 1000)) < 1)
-    #expect(Score.ranking(scores) == (isSimplerBetter ? [1, 0] : [0, 1]))
+    #expect(sizes[0] > sizes[1] && sizes[1] > 0 && sizes[2] == 0)
   }
 
   @Test func `a sharded cluster counts its routers and coordinators as parts`() throws {
     let parts = try [1, 4].map { shards -> Int in
       let store = "{product: mongodb, replicas: [eu/a, eu/b, eu/c], shards: \(shards)}"
-      return Score(try analyze(spec("stores: {db: \(store)}\noperations: {idle: {}}"))).cost.parts
+      return try estimate(analyze(spec("stores: {db: \(store)}\noperations: {idle: {}}"))).parts
     }
     #expect(parts == [1, 3])
   }
