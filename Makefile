@@ -25,7 +25,7 @@ export SWIFT DEBUG_FLAGS LEAN_FLAGS
 debug test test-integration golden api: export DSDESIGN_OPTIMIZE_HOT_MODULES = $(if $(DEBUG_FLAGS),1)
 
 .PHONY: bench-search demo debug build test test-integration test-module test-all test-optimized \
-  test-optimized-designer test-search test-mutations test-plans test-packages api dependencies \
+  test-search test-mutations test-plans test-packages api dependencies \
   unit-tools integration-tools lint format golden incidents bench lab lab-sql seeds fuzz fuzzer growth \
   sanitize speed man screenshot install uninstall dist
 
@@ -49,22 +49,18 @@ test-integration: integration-tools
 unit-tools integration-tools: dependencies
 	@scripts/test/install-test-tools.sh $(@:-tools=)
 
-# Builds one module and its tests, file by file: make test-module MODULE=Design FILTER=DesignCaseTests.
+# Builds one module and its tests, file by file: make test-module MODULE=Design FILTER=ProductChoiceTests.
 test-module: dependencies
 	@[ -n "$(MODULE)" ] || { echo "test-module: set MODULE to a name in tests(...) of Package.swift" >&2; exit 2; }
 	DSDESIGN_TESTS=$(MODULE) DSDESIGN_OPTIMIZE_HOT_MODULES=1 \
 	  $(SWIFT) test --scratch-path .build/module $(LEAN_FLAGS) $(if $(FILTER),--filter '$(FILTER)')
 
 # Adds the slow checks. Each part also runs alone.
-test-all: test test-integration test-optimized test-optimized-designer test-search test-mutations test-plans \
-  api test-packages
+test-all: test test-integration test-optimized test-search test-mutations test-plans api test-packages
 
-# These two run the tests at full size, and share an optimized build.
+# Runs the tests at full size, on an optimized build.
 test-optimized: unit-tools integration-tools
 	scripts/test/test.sh full
-
-test-optimized-designer: dependencies
-	scripts/test/test.sh designer
 
 # Searches the schedules of each blueprint's examples, or of some: make test-search BLUEPRINTS='booking saga'.
 # For this target and the next two, POSTGRES=DIR selects the directory of PostgreSQL's programs.

@@ -118,12 +118,11 @@ def load_spec(database: Database, path: pathlib.Path, options: argparse.Namespac
 
 
 def cases(options: argparse.Namespace) -> dict[str, Target]:
-    patterns = yaml.safe_load((ROOT / "Tests/Fixtures/design-cases/data-paths.yaml").read_text())
     listed = yaml.safe_load(pathlib.Path(__file__).with_name("cases.yaml").read_text())
     if unknown := set(options.case) - listed.keys():
         sys.exit(f"lab: there is no case '{min(unknown)}'")
     return {
-        name: case if "spec" in case else case | {"spec": patterns[name]["spec"]}
+        name: case
         for name, case in listed.items()
         if (name in options.case if options.case else not options.load and (case.get("short") or not options.short))
     }

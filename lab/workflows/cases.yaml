@@ -1,11 +1,5 @@
-# The workflows that the lab runs. A case without a `spec` takes the one with its name from
-# Tests/Fixtures/design-cases/data-paths.yaml. `detects` lists the safeguards whose removal must cause a violation.
+# The workflows that the lab runs. `detects` lists the safeguards whose removal must cause a violation.
 # If a lock and a condition each suffice, only removing both does. On PostgreSQL, `dsdesign test` runs a case's `protocol`.
-increments whose loss is tolerated: {detects: []}
-increments that must not be lost: {detects: []}
-a hot bounded row: {detects: [bound]}
-rank queries: {detects: []}
-
 events in a table:
   detects: [row-count, unique-key, lease-expiry]
   short: true
@@ -50,7 +44,11 @@ events in a table:
       points: {class: money}
     operations:
       buy: {rate: 5/s, repeated_by_users: true, writes: {orders: {update: insert}}, publishes: [Bought]}
-      reward: {consumes: [Bought], writes: {points: {update: increment}}, requirements: {exactly_once: true}}
+      reward:
+        consumes: [Bought]
+        writes: {points: {update: increment}}
+        idempotency_key: {name: event-id}
+        requirements: {exactly_once: true}
 
 read, check and write:
   detects: [lock, condition, unique-key]

@@ -16,11 +16,9 @@ import tempfile
 import time
 from collections.abc import Sequence
 
-import yaml
-
 STARTER = "templates/systems/order-platform.yaml"
-APPROACH_CASES = "Tests/Fixtures/design-cases/approach.yaml"
-PROPOSALS = ["Tests/Fixtures/designs/*.yaml", "knowledge/blueprints/*/examples/*.yaml"]
+NEW_SYSTEMS = ["Tests/Fixtures/designs/*.yaml", "templates/systems/requirements.yaml"]
+BLUEPRINT_EXAMPLES = ["knowledge/blueprints/*/examples/*.yaml"]
 EXISTING_SYSTEMS = ["Tests/Fixtures/systems/*.yaml"]
 LOAD = "import sys, yaml; yaml.load(open(sys.argv[1]), Loader=yaml.CSafeLoader)"
 # A threat model as large as the starter: four services, four stores, five requests that each reach a store.
@@ -76,22 +74,14 @@ def holds_beside_pytm(name: str, commands: list[Sequence[str]], bound: float) ->
     return holds(name, run, "pytm", seconds, bound)
 
 
-def reports_hold(name: str, patterns: list[str], slowest: float, median: float | None = None) -> bool:
-    """Ranks a set of specs by one default report each, and then checks the median and the three slowest."""
-    commands = [(*analyze, spec) for pattern in patterns for spec in glob.glob(pattern)]
+def reports_hold(
+    name: str, patterns: list[str], slowest: float, median: float | None = None, options: Sequence[str] = ()
+) -> bool:
+    """Ranks a set of specs by one report each, and then checks the median and the three slowest."""
+    commands = [(*analyze, spec, *options) for pattern in patterns for spec in glob.glob(pattern)]
     commands.sort(key=lambda command: measure(*command, runs=1))
     median_holds = median is None or holds_beside_pytm(f"{name}, median", [commands[len(commands) // 2]], median)
     return holds_beside_pytm(f"{name}, slowest", commands[-3:], slowest) and median_holds
-
-
-def small_specs_hold() -> bool:
-    """Checks the design cases for the approach, which are specs of about ten lines without stores."""
-    defaults = {"dsdesign": 1, "system": {"name": "Small"}, "topology": {"regions": {"eu": {"zones": ["a", "b", "c"]}}}}
-    with open(APPROACH_CASES) as cases, tempfile.TemporaryDirectory() as folder:
-        for index, case in enumerate(yaml.safe_load(cases).values()):
-            with open(f"{folder}/{index}.yaml", "w") as spec:
-                yaml.safe_dump(defaults | case["spec"], spec, sort_keys=False)
-        return reports_hold("small specs", [f"{folder}/*.yaml"], slowest=5, median=2)
 
 
 analyze = (sys.argv[1], "analyze")
@@ -105,8 +95,9 @@ with tempfile.NamedTemporaryFile(suffix=".yaml") as large, tempfile.NamedTempora
     results = [
         holds_beside_pytm("starter, concise", [(*quick, STARTER)], 0.5),
         holds_beside_pytm("starter, default report", [(*analyze, STARTER)], 3),
-        small_specs_hold(),
-        reports_hold("proposals", PROPOSALS, slowest=10, median=2),
+        reports_hold("advice alone", NEW_SYSTEMS, slowest=1, median=0.5, options=("--evidence", "none")),
+        reports_hold("advice", NEW_SYSTEMS, slowest=3, median=1),
+        reports_hold("blueprints", BLUEPRINT_EXAMPLES, slowest=5, median=1),
         reports_hold("systems", EXISTING_SYSTEMS, slowest=30),
         holds_beside_pytm("300 operations", [(*analyze, medium.name)], 20),
         holds("10,000 operations", large_run, "PyYAML's C loader", load_seconds, 3, 500),

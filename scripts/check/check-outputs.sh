@@ -20,8 +20,11 @@ else
     # Use a baseline and an accepted risk, so that the log contains every kind of property.
     name=$(basename "$system" .yaml)
     "$dsdesign" analyze --evidence none "$system" --format json -o "$work/$name.json" 2>/dev/null
-    rule=$(python3 -c 'import json, sys; print(json.load(open(sys.argv[1]))["findings"][0]["rule"])' "$work/$name.json")
-    { cat "$system"; printf '\naccepted_risks:\n  - {rule: %s, because: "known, {so}"}\n' "$rule"; } >"$work/$name.yaml"
+    rule=$(python3 -c 'import json, sys; print(*[one["rule"] for one in json.load(open(sys.argv[1]))["findings"][:1]])' \
+      "$work/$name.json")
+    cp "$system" "$work/$name.yaml"
+    # The advice for a spec without stores can have no finding.
+    [ -z "$rule" ] || printf '\naccepted_risks:\n  - {rule: %s, because: "known, {so}"}\n' "$rule" >>"$work/$name.yaml"
     "$dsdesign" analyze --evidence none "$work/$name.yaml" --format sarif --baseline "$work/$name.json" --exit-zero \
       -o "$work/$name.sarif" 2>/dev/null
   done
@@ -36,7 +39,7 @@ for path in sys.argv[2:]:
         failed = True
         print(f"{path}: {'/'.join(map(str, problem.absolute_path))}: {problem.message[:200]}")
     results = log["runs"][0]["results"]
-    if not any(result["suppressions"] for result in results):
+    if results and not any(result["suppressions"] for result in results):
         failed = True
         print(f"{path}: the accepted risk is not suppressed")
 print(f"outputs: SARIF schema, {len(sys.argv) - 2} logs, {'problems' if failed else 'valid'}")

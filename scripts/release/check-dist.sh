@@ -16,7 +16,7 @@ reviews() {
     exit 1
   fi
   (cd "$work" && "$@" init booking </dev/null | "$@" analyze -) >"$work/report"
-  grep -q "use the booking blueprint" "$work/report" || { echo "dist: $name: the blueprint has no design"; exit 1; }
+  grep -q "the booking blueprint" "$work/report" || { echo "dist: $name: the blueprint has no design"; exit 1; }
   (cd "$work" && "$@" init protocol | "$@" test - --schedules 100) >"$work/report" 2>&1 ||
     grep -q "needs the programs of a PostgreSQL server" "$work/report" || { cat "$work/report"; exit 1; }
   echo "dist: $name: $(head -n 1 "$work/report")"

@@ -51,5 +51,5 @@ expect() {
 
 expect async-failover-loses-writes "$folder/dsdesign/Examples/ReviewSpec" review-spec \
   "$PWD/templates/systems/order-platform.yaml"
-expect "use the booking blueprint" "$folder/user" user "$PWD/knowledge/blueprints/booking/examples/clinic.yaml"
+expect "the booking blueprint" "$folder/user" user "$PWD/knowledge/blueprints/booking/examples/clinic.yaml"
 echo "check-package: other packages can use DSDesignKit"

@@ -3,7 +3,6 @@
 #   scripts/test/test.sh unit          the linters and the Swift tests, on the debug build (make test)
 #   scripts/test/test.sh integration   the browser, the databases, the seeds and the fuzzer (make test-integration)
 #   scripts/test/test.sh full          an optimized build, with all seeds and specs (make test-optimized)
-#   scripts/test/test.sh designer      the designer's tests, which `full` leaves out (make test-optimized-designer)
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 source scripts/test/test-tools.sh
@@ -17,7 +16,7 @@ unit | integration)
   bin=.build/debug
   specs=(templates/systems/order-platform.yaml)
   ;;
-full | designer)
+full)
   export FULL_TESTS=1
   read -ra lean_flags <<<"${LEAN_FLAGS:--Xswiftc -gnone}"
   flags=(-c release --scratch-path .build/full "${lean_flags[@]}" -Xswiftc -enable-testing)
@@ -25,15 +24,14 @@ full | designer)
   specs=(templates/systems/*.yaml)
   ;;
 *)
-  echo "usage: scripts/test/test.sh unit|integration|full|designer" >&2
+  echo "usage: scripts/test/test.sh unit|integration|full" >&2
   exit 2
   ;;
 esac
 dsdesign=$bin/dsdesign
-# A spec whose proposal has a CDN, workers, state diagrams and alternatives.
+# A spec without stores, which gets advice.
 proposal=Tests/Fixtures/designs/video-publishing.yaml
 database_tests='^ProtocolTestingTests\.'
-designer_tests='^DesignTests\.'
 
 swift_tests() { "$swift" test --skip-build "${flags[@]}" "$@"; }
 
@@ -79,7 +77,7 @@ integration)
   stage fuzzing "$bin/fuzz" --count 500
   ;;
 full)
-  stage tests swift_tests --skip "$designer_tests"
+  stage tests swift_tests
   output_stages
   stage "rules test command" "$dsdesign" rules test knowledge --alone
   stage "recorded server results" run_lab lab --recorded
@@ -87,6 +85,5 @@ full)
   stage fuzzing "$bin/fuzz" --count 5000
   stage "debug and release digests" digests
   ;;
-designer) stage tests swift_tests --filter "$designer_tests" ;;
 esac
 summarize
