@@ -162,7 +162,7 @@ let testTargets: [Target] = [
   folder(
     "Tests/design",
     module("GeneratedSpecs", ["Quantities"]),
-    tests("Adviser", ["EmbeddedFiles", "GeneratedSpecs"]),
+    tests("Adviser", ["Design", "EmbeddedFiles", "GeneratedSpecs"]),
     tests("Design", ["EmbeddedFiles", "GeneratedSpecs"])),
   folder(
     "Tests/output",

@@ -38,6 +38,10 @@
     multi_region:
       means: There are several data centers.
       is: size(system.regions) > 1
+    allowed_regions:
+      means: The data centers in which data may be stored.
+      type: regions
+      is: system.regions.filter(r, r.allowed)
     has_owners:
       means: Several services own data.
       is: size(merged(system.items.map(i, i.owners))) > 1
@@ -106,6 +110,9 @@
     serializable:
       means: It requires transactions without write skew.
       is: operation.model in ['serializable', 'strict-serializable', 'strong-session-serializable', 'update-serializable']
+    isolated:
+      means: It requires its reads and writes to be one transaction.
+      is: operation.strong && !(operation.model in ['linearizable', 'sequential'])
     continues:
       means: It must respond during a partition.
       is: operation.on_partition == 'continue' && !operation.background
@@ -118,9 +125,12 @@
       is:
         - size(operation.edges) > 0 && operation.on_partition != 'refuse'
         - operation.on_partition == 'continue' || operation.writes.exists(i, i.written_in.exists(r, r in operation.edges))
+    must_stay_up:
+      means: It has a target for failures.
+      is: operation.survive != 'unknown' || operation.faults > 0.0 || finite(operation.recovery_time) || operation.availability > 0.0
     repeats:
       means: A request can arrive twice, or must be safe to send twice.
-      is: operation.is_repeated || size(operation.idempotency_keys) > 0 || operation.exactly_once
+      is: operation.is_repeated || size(operation.idempotency_keys) > 0 || operation.exactly_once || finite(operation.timeout) && size(operation.writes) > 0
     harmless:
       means: A second run is declared harmless.
       is: operation.idempotent || 'duplicate' in operation.tolerates

@@ -24,7 +24,7 @@
     replicas:
       means: The members of Byzantine consensus; one for each region, and at least 3f + 1.
       type: number
-      is: max_of([3.0 * system.liars + 1.0, double(size(system.regions))])
+      is: max_of([3.0 * system.liars + 1.0, double(size(system.allowed_regions))])
 
 - subject: item
   traits:
@@ -63,6 +63,7 @@
         none:
           - item.is_table || item.strict || item.conflict == 'reject' || item.has_transitions || item.needs_current_value
           - item.writers.exists(o, o.ordering == 'total' || o.on_partition == 'refuse') || size(item.write_regions) == 1
+          - system.multi_region && size(system.allowed_regions) == 1
     needs_local_writes:
       means: One leader cannot serve all its writers.
       is: item.must_continue || (item.too_far || size(item.write_regions) > 1) && !item.loses_nothing_with_region
@@ -74,6 +75,7 @@
       is:
         - item.bounded && item.limited_only && item.counted && item.class != 'money' && !item.exclusive && !item.loses_nothing_with_region
         - item.writers.all(o, size(o.writes) == 1 && o.on_partition != 'refuse') && !item.needs_current_value
+        - item.conflict != 'reject' && size(system.allowed_regions) > 1
         - (item.must_continue || item.too_far) && (system.priorities + ['availability'])[0] != 'correctness'
     generated:
       means: It is a stream of unique values that nothing looks up.
@@ -82,7 +84,7 @@
         - item.class in ['unknown', 'other', 'uniqueness'] && (item.must_continue || item.too_far) && !item.needs_current_value
     homed:
       means: Each item has a home region, or commits with one that has.
-      is: system.multi_region && !item.is_table && !(item.has_escrow && item.bounded) && (item.has_home || !item.strict && item.writers.exists(o, o.writes_homed))
+      is: size(system.allowed_regions) > 1 && !(item.has_escrow && item.bounded) && (item.has_home || !item.is_table && !item.strict && item.writers.exists(o, o.writes_homed))
     always_writable:
       means: It is a key-value workload in one region that must accept writes on each side of a partition.
       is:
@@ -116,6 +118,7 @@
   rank: 96
   lead: If a member may lie, use Byzantine consensus among {system.parties} replicas. The rest of this report assumes that members only crash.
   step: "**Decide whether a member may lie.**"
+  gap: One member that lies can break this design.
   fork:
     ask: Do the members only crash, and never lie?
     if_yes: [{set: {topology: {fault_model: crash-recovery}}}]
@@ -169,6 +172,7 @@
       only_if:
         - item.large && !item.is_table && system.has_rows && !item.written_offline && !system.byzantine
         - "!item.modified && !item.strict && !item.counted && !item.has_transitions && item.updates.all(w, w.guard == 'unknown')"
+        - item.operations.all(o, !o.isolated || o.items.exists(i, !i.large))
       implements: [survive, data_loss, tolerate_faults]
       gap:
         - if: item.writers.exists(o, o.writes.exists(i, !i.large))
@@ -190,14 +194,21 @@
           also: Replicate the files to a second region too, and alert on their lag, or a failover leaves rows without content.
       edits:
         - set: {stores: {"+{item.group.items[0]}-db": {product: object-store, role: blob}}}
-      admits: [half-done-operation-forgotten, atomicity-not-met, all-or-nothing-over-several-stores]
+      admits:
+        - half-done-operation-forgotten: &with_row item.writers.exists(o, o.writes.exists(i, !i.large))
+          atomicity-not-met: *with_row
+          all-or-nothing-over-several-stores: *with_row
+          convergence: *with_row
+          exactly-once-not-met: *with_row
       sources: [{cite: s3-uploads}]
 
     - id: disposable
       title: In memory, without replication
       only_if:
         - size(item.writers) > 0 && !item.is_table && !item.strict && !item.large && !item.written_offline && !system.byzantine
+        - item.retention == 0.0 && !item.has_transitions && item.writers.all(o, o.trigger != 'poll')
         - item.writers.all(o, !o.strong && size(o.writes) == 1 && size(o.events) == 0 && !o.exactly_once)
+        - item.writers.all(o, !o.background || size(o.calls) == 0 || item.has_source)
         - any:
             - item.has_loss_limit && !finite(item.loss) && !item.appended
             - >-
@@ -212,6 +223,7 @@
       step:
         - if: system.multi_region
           say: "**Keep each key of {subject} in its writer's region,** and read it there. Treat an unreachable key as unknown."
+        - say: "**Treat an unreachable key of {subject} as unknown.**"
       cost: After a restart, {subject} stays empty until the next writes arrive.
       answer: Not replicated; kept in memory with an expiry
       because:
@@ -222,8 +234,12 @@
             stores:
               "+{item.group.items[0]}-db":
                 product: cache
-                replicas: "{cycle(item.group.leader.places, 1.0)}"
-      admits: [single-node-must-survive, single-node-under-an-availability-target]
+                per: "{size(item.group.regions) > 1 ? 'region' : ''}"
+                replicas: "{item.group.regions.map(r, r.places[0])}"
+        - if: size(item.group.regions) > 1
+          set: {data: {"{item}": {home: per-item, written_in: "{item.group.regions}"}}}
+        - operations: "item == item.group.items[0] ? item.group.operations : []"
+          add: {operations: {"{each}": {optional: ["+{item.group.items[0]}-db"]}}}
       sources: [{cite: klep17}]
 
     - id: leader
@@ -231,7 +247,7 @@
       unless:
         - {if: system.byzantine, fact: members may lie}
         - {if: item.written_offline, fact: written offline}
-        - {if: system.multi_region && item.has_escrow && item.bounded, fact: "`escrow`"}
+        - {if: size(system.allowed_regions) > 1 && item.has_escrow && item.bounded, fact: "`escrow`"}
         - {if: item.homed, fact: "`home: per-item`"}
         - if: (item.mergeable || item.divisible || item.generated) && item.must_continue
           fact: "`on_partition: continue` in several regions"
@@ -251,7 +267,7 @@
         - tolerate_faults
         - data_loss
         - invariants
-        - survive: item.survive_level < 2.0 || double(size(system.regions)) >= item.copies
+        - survive: item.survive_level < 2.0 || double(size(system.allowed_regions)) >= item.copies
       answer: "Byzantine consensus: {system.replicas} replicas, commit on {item.quorum}"
       rank: 90
       lead: >-
@@ -278,8 +294,9 @@
             stores:
               "+{item.group.items[0]}-db":
                 product: sql
-                replicas: "{cycle(system.multi_region ? system.regions.map(r, r.places[0]) : system.regions[0].places, item.copies)}"
+                replicas: "{cycle(size(system.allowed_regions) > 1 ? system.allowed_regions.map(r, r.places[0]) : item.group.leader.voting_places, item.copies)}"
                 replication: bft
+                failover: {mode: automatic, timeout: "{notation(item.group.suspect_after)}"}
       sources: [{cite: pbft99}]
 
     - id: local-share
@@ -291,7 +308,7 @@
             - >-
               item.bounded && item.limited_only && !item.exclusive && !item.appended && !item.has_home && item.class != 'money' &&
               item.conflict != 'merge' && sum(item.edges.map(r, r.count)) <= 10.0 && item.edges.all(r, r.kind == 'site' || r.count > 1.0)
-      provides: [transactions]
+      provides: [transactions, conditional-writes]
       implements: [{invariants: item.limited_only}]
       answer: "Escrow: a share for each location"
       because: a limit, with offline writes
@@ -299,7 +316,7 @@
       lead: Give each location its own share of {subject} to spend offline.
       why: Independent or merged counters could together pass the limit. A share has only one spender.
       step: >-
-        **Give each location a share of {subject}.** It spends only that share, by a conditional update. Move shares while connected: the
+        **Give each location a share of {subject}.** It spends only that share. Move shares while connected: the
         giver debits first, and the receiver credits once for each transfer ID. Never reassign the share of an unreachable location.
       fork:
         ask: Do several locations draw on the same quantity of {subject}?
@@ -326,7 +343,7 @@
               item.strict && !item.appended && !(item.class in ['money', 'booking', 'uniqueness', 'identity']) &&
               item.conflict != 'merge' && !system.prefers_availability && !item.writers.exists(o, o.strong) &&
               (!item.bounded || item.edges.all(r, r.kind == 'site' || r.count > 1.0))
-      provides: [transactions]
+      provides: [transactions, conditional-writes]
       implements: [{invariants: "!('sequential-id' in item.invariants)"}]
       answer: One owning location for each item
       because:
@@ -335,14 +352,16 @@
       rank: 83
       lead: Give each item of {subject} one owning location, which decides offline.
       step:
-        - say: "**Change each item of {subject} only at its owning location,** under that location's own constraints."
+        - say: "**Change each item of {subject} only at its owning location.**"
         - if: item.writers.exists(o, size(o.edges) == 0)
-          also: The server may take only items that the owner has set aside for it. Any other change stays pending until the owner confirms it.
+          also: The server may take only items that the owner has set aside for it.
       gap:
+        - if: &contested item.writers.exists(o, !o.must_work_offline)
+          say: A change to {subject} at the server can conflict with the owner's offline one, so keep it pending until the owner confirms it.
         - if: "'sequential-id' in item.invariants"
-          say: Numbers of {subject} are gapless only within one location's series. For a single series, assign them at the server.
+          also: Numbers of {subject} are gapless only within one location's series. For a single series, assign them at the server.
         - if: "'unique' in item.invariants"
-          say: Values of {subject} are unique only within one location, so give each location its own range.
+          also: Values of {subject} are unique only within one location, so give each location its own range.
       cost: The server's view of {subject} lags while the owner is offline, and nobody else may change it meanwhile.
       fork:
         ask: Does each item of {subject} belong to one location?
@@ -355,8 +374,11 @@
           provisional until the server confirms it.
         assumption: This assumes that each item belongs to one location.
       edits:
-        - set: {data: {"{item}": {home: per-item, written_in: "{item.edges}"}}}
-      admits: [inferred-model-not-provided, {invariant-while-cut-off: "intersects(item.invariants, ['unique', 'sequential-id'])"}]
+        - set: {data: {"{item}": {home: per-item}}}
+      admits:
+        - inferred-model-not-provided
+        - invariant-while-cut-off: intersects(item.invariants, ['unique', 'sequential-id'])
+          invariant-not-met: *contested
       sources: [{cite: bailis15}]
 
     - id: local-merge
@@ -392,7 +414,7 @@
             each value to one location in advance (`home: per-item`).
       edits:
         - set: {data: {"{item}": {conflict: application}}}
-      admits: [invariant-while-cut-off, inferred-model-not-provided]
+      admits: [invariant-while-cut-off, inferred-model-not-provided, required-model-not-provided]
       sources: [{cite: brewer12}, {cite: bailis15}]
 
     - id: server-confirms
@@ -455,13 +477,15 @@
           say: >-
             A unique constraint on {subject} holds only within one home. Derive the home from the unique value, or claim the value
             first at one global leader.
+        - if: "'sequential-id' in item.invariants"
+          also: Numbers of {subject} are gapless only within one home.
       failures:
         partition: Only an item's home writes it. A cut-off home stops if it needs another region's acknowledgment or lease.
         leader: A replica in the same region takes over. Other homes are unaffected.
       test: Isolate one region, and check that no item is written in two regions.
       edits:
-        - set: {stores: {"+{item.group.items[0]}-db": {product: sql, per: region, replication: raft}}}
         - set: {data: {"{item}": {home: per-item, written_in: "{item.group.regions}"}}}
+      admits: [latest-while-cut-off, {invariant-while-cut-off: "intersects(item.invariants, ['unique', 'sequential-id'])"}]
       sources: [{cite: klep17}]
 
     - id: generated
@@ -484,37 +508,48 @@
           If the system picks the values, that is enough. If users pick them, every claim must wait for one leader with a unique
           constraint.
         assumption: This assumes that the system picks the values.
+      gap:
+        - say: No store checks {subject} for duplicates, so two generators must never share a number.
+        - if: item.survive_level == 3.0
+          also: A lost region's stored values are unavailable until it returns.
       failures:
         partition: Running generators continue. A new one cannot start without its number.
       test: Restart generators, step their clocks back, and check for duplicates.
       edits:
-        - set: {stores: {"+{item.group.items[0]}-db": {product: sql, per: region, replication: raft}}}
         - set: {data: {"{item}": {home: per-item, written_in: "{item.group.regions}"}}}
+      admits:
+        - invariant-while-cut-off
+        - &region_lost
+          failure-not-survived: item.survive_level == 3.0
+          recovery-time-not-met: item.survive_level == 3.0
+          stopped-by-a-loss-to-be-survived: item.survive_level == 3.0
       sources: [{cite: bailis15}]
 
     - id: escrow
       title: Escrow for each region
       benchmark: {topic: conflict-handling, harm: violation}
       only_if: item.has_escrow && item.bounded || item.divisible
-      provides: [transactions]
+      provides: [transactions, conditional-writes]
       implements: [{invariants: item.limited_only}, availability]
       answer: "Escrow: a share for each region"
       rank: 75
       lead: Split {subject} into a share for each region (escrow), so that each spends locally and the limit holds.
       why: Independent or merged counters could together pass the limit. A share has only one spender.
       step: >-
-        **Hold {subject} in escrow.** Each region spends only its own share, by a conditional update on a leader with a synchronous
+        **Hold {subject} in escrow.** Each region spends only its own share, on a leader with a synchronous
         standby. To move a share, the giver debits first, and the receiver credits once for each transfer ID. Never reassign the share
         of an unreachable region.
       cost: A region can reject a request while another has some left, and the total is known only with a delay.
+      gap:
+        - if: item.survive_level == 3.0
+          say: A lost region's share of {subject} is unavailable until that region returns.
       failures:
         partition: Each region spends its share, and then rejects requests.
         leader: The region's standby takes over its share.
       test: Spend in all regions during a partition, and check the total against the limit.
       edits:
-        - set: {stores: {"+{item.group.items[0]}-db": {product: sql, per: region, replication: raft}}}
         - set: {data: {"{item}": {escrow: "true", written_in: "{item.group.regions}"}}}
-      admits: [inferred-model-not-provided]
+      admits: [inferred-model-not-provided, *region_lost]
       sources: [{cite: escrow86}, {cite: balegas15}]
 
     - id: leaderless
@@ -544,9 +579,10 @@
         - set:
             stores:
               "+{item.group.items[0]}-db":
-                product: riak
-                replicas: "{cycle(item.group.leader.places, item.copies)}"
-                settings: {n_val: "{item.copies}", w: "{item.quorum}", r: "{item.quorum}"}
+                product: key-value
+                replicas: "{cycle(item.group.leader.voting_places, item.group.voters)}"
+                replication: quorum
+                guarantees: {writes: eventual, quorum: {read: "{item.group.quorum}", write: "{item.group.quorum}"}}
       sources: [{cite: dynamo07}]
 
     - id: multi-leader
@@ -636,8 +672,16 @@
     lost-message: The local queue resends it.
     restart: Each location reloads its copy and its queue from disk.
   test: Work offline on the same item in two places, reconnect in either order, and upload twice.
-  admits: [data-loss-not-met]
+  admits: [data-loss-not-met, no-loss-while-cut-off]
   sources: [{cite: klep17}]
+
+- note: overwritten-share
+  question: replication
+  subject: item
+  for: item.authority in ['escrow', 'local-share'] && (item.replaced || item.writers.exists(o, item in o.reads))
+  gap: An overwrite of {subject} can erase another location's change, so change a share only by increments and decrements.
+  admits: [no-lost-update]
+  sources: [{cite: escrow86}]
 
 - note: offline-data-loss
   question: replication
@@ -655,7 +699,9 @@
   subject: operation
   for: operation.offline && (operation.survive != 'unknown' || operation.faults > 0.0 || finite(operation.recovery_time))
   gap: The targets for failures cover the server. While a location's own machine is down, {subject} cannot run there.
-  admits: [stopped-by-a-loss-to-be-survived, too-few-spare-nodes, recovery-time-not-met, failure-not-survived]
+  admits:
+    [stopped-by-a-loss-to-be-survived, too-few-spare-nodes, recovery-time-not-met, failure-not-survived,
+     one-region-while-a-region-must-be-survived, service-in-the-region-to-be-survived]
 
 - note: offline-reference-data
   question: consistency
@@ -668,10 +714,23 @@
 
 - note: too-few-parties
   question: replication
-  subject: system
-  for: system.byzantine && double(size(system.regions)) < system.replicas
+  subject: item
+  for: item.authority == 'bft' && double(size(system.allowed_regions)) < system.replicas
   gap: >-
-    With f = {system.liars}, consensus needs {system.replicas} independent replicas, and the spec has
-    fewer regions. A party or a region that runs two replicas counts as two faults.
-  admits: [byzantine-faults-not-tolerated, validators-share-a-domain, too-few-spare-nodes]
+    With f = {system.liars}, consensus needs {system.replicas} independent replicas, and the spec allows fewer regions. A party, a region
+    or a zone that runs two replicas counts as two faults.
+  admits:
+    [byzantine-faults-not-tolerated, validators-share-a-domain, too-few-spare-nodes, quorum-lost-with-one-zone,
+     quorum-lost-with-one-region, failure-not-survived, recovery-time-not-met, required-model-not-provided, acknowledged-inside-one-region]
+  sources: [{cite: pbft99}]
+
+- note: residency-against-consensus
+  question: replication
+  subject: item
+  for:
+    - item.authority == 'bft' && item.resident && system.multi_region
+    - item.has_home || size(item.write_regions) > 0 && system.regions.exists(r, !(r in item.write_regions))
+  gives_up: [residency]
+  rank: 85
+  conflict: "**Residency against consensus.** Every party stores {subject}. To keep it in its region, replicate only its hash."
   sources: [{cite: pbft99}]

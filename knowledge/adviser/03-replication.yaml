@@ -3,7 +3,8 @@
 - groups:
     scheme: item.scheme
     # Only data that must lose nothing with a region pays for a commit across regions, and relaxed data waits for no standby.
-    tier: "item.relaxed ? -1.0 : item.scheme == 'leader' && item.loses_nothing_with_region ? 1.0 : 0.0"
+    # Files that have a home need a store in each region.
+    tier: "item.scheme == 'file' && item.homed ? 2.0 : item.relaxed ? -1.0 : item.scheme == 'leader' && item.loses_nothing_with_region ? 1.0 : 0.0"
 
 - subject: group
   traits:
@@ -106,6 +107,10 @@
         - say: "**Run one node for {subject},** and keep its backups in another failure domain."
         - if: finite(group.loss)
           also: Archive its log more often than every {time(group.loss)}.
+        - if: finite(group.recovery_time)
+          also: Test regularly that a restore takes under {time(group.recovery_time / 2.0)}.
+        - if: "!finite(group.recovery_time)"
+          also: Test a restore regularly.
       cost: A dead machine means downtime for {subject} until the restore, and loses the writes since the last backup.
       failures:
         leader: Restart the node, or restore the backup.
@@ -117,12 +122,22 @@
                 product: sql
                 replicas: "{cycle(group.leader.places, 1.0)}"
                 replication: none
+                backups:
+                  restore_tested: "true"
+                  restore_takes: "{finite(group.recovery_time) ? notation(group.recovery_time / 2.0) : ''}"
+                  at: "{group.regional ? [group.standbys[0].places[0]] : group.leader.places.filter(p, p != group.leader.places[0])}"
+      admits:
+        - exactly-once-not-met
+        - invariant-not-met: group.items.exists(i, intersects(i.invariants, ['sequential-id', 'monotonic']))
+          single-node-must-survive: group.restorable
+          one-region-while-a-region-must-be-survived: group.restorable
       sources: [{cite: pg-archive}]
 
     - id: asynchronous-standby
       title: An asynchronous standby
       only_if:
-        - group.items.all(i, i.relaxed) || group.partitioned && group.has_loss_limit && group.loss > 0.0
+        - group.items.all(i, i.relaxed) || group.partitioned && group.items.all(i, i.has_loss_limit || i.relaxed) && group.loss > 0.0
+        - group.writers.all(o, !o.exactly_once && o.atomicity != 'all-or-nothing')
         - "!group.strict && !group.regional && !group.items.exists(i, i.class == 'money')"
         - group.faults <= 1.0 && group.recovery_time > 30.0
       implements: [survive, data_loss, recovery_time, availability, tolerate_faults]
@@ -180,12 +195,12 @@
             to run alone while the other is down.
         - if: group.leader.zones < 2.0
           also: Run two standbys on other machines, either of which may acknowledge.
-        - also: Use existing failover tooling that fences the old leader, and promotes only a standby known to have every commit. Keep backups too.
+        - also: Use existing failover tooling that fences the old leader, and promotes only a standby known to have every commit.
       fork:
         ask: Is it enough for {subject} to tolerate one failed replica?
         if_yes: [{operations: group.operations, set: {operations: {"{each}": {requirements: {tolerate_faults: "1"}}}}}]
         if_no: [{operations: group.operations, set: {operations: {"{each}": {requirements: {tolerate_faults: "2"}}}}}]
-        if: group.faults == 0.0 && intersects(system.asked, ['quorum', 'leaderless', 'raft', 'paxos'])
+        if: group.faults == 0.0 && intersects(system.asked, ['quorum', 'leaderless', 'raft', 'paxos']) && group.items.all(i, i.class != 'coordination')
         key: tolerate_faults
         text: That tolerates one failed replica. If two may be down at once, use Raft with 5 voters, which commits and reads on 3.
         assumption: That tolerates one failed replica.
@@ -274,7 +289,7 @@
           say: >-
             After a regional failover, acknowledged changes to {group.items.filter(i, i.strict)} can be missing, so the same thing can
             be granted twice. Keep the old leader's log, and reconcile it.
-        - if: group.operations.exists(o, o.strong || o.session || o.causal || o.exactly_once || o.model == 'sequential')
+        - if: &sees_history group.operations.exists(o, o.strong || o.session || o.causal || o.exactly_once || o.model == 'sequential' || o.atomicity == 'all-or-nothing')
           also: A regional failover can undo writes to {subject} that clients have seen, so the other guarantees hold only between failovers.
         - if: group.writers.exists(o, size(o.calls) > 0)
           also: A regional failover can lose the record of a call that did happen, so reconcile with each callee before resuming.
@@ -297,9 +312,10 @@
                   region_mode: "{group.automatic ? 'automatic' : 'manual'}"
       admits:
         - outage-without-recovery-objective
-        - required-model-not-provided
-        - exactly-once-not-met
-        - invariant-not-met: group.items.exists(i, i.strict)
+        - required-model-not-provided: *sees_history
+          exactly-once-not-met: *sees_history
+          atomicity-not-met: *sees_history
+          invariant-not-met: group.items.exists(i, i.strict)
       sources: [{cite: patroni-multi-dc}]
 
     - id: two-regions
@@ -322,9 +338,10 @@
             broken link.
         - if: group.automatic
           also: Add a witness in a third place, which stores no data. The region that gets its vote continues alone, and the other stops.
+      gap:
         - if: "!group.automatic"
-          also: An operator therefore fences one region before the other runs alone, and commits block until then.
-      gap: While one region runs alone, new writes to {subject} exist only there. Do not promote the other until it has caught up.
+          say: Commits to {subject} block until an operator fences the unreachable region.
+        - also: While one region runs alone, new writes to {subject} exist only there. Do not promote the other until it has caught up.
       cost: Every commit to {subject} waits for a round trip between the regions.
       failures:
         leader: "{group.standbys[0]} takes over {subject} with every acknowledged write. Writes stop until then."
@@ -341,7 +358,7 @@
                   timeout: "{notation(group.suspect_after)}"
                   fencing: lease
                   cross_region: "true"
-      admits: [outage-without-recovery-objective, {failure-not-survived: "!group.automatic"}]
+      admits: [outage-without-recovery-objective, {failure-not-survived: "!group.automatic", too-few-spare-nodes: "!group.automatic"}]
       sources: [{cite: patroni-multi-dc}, {cite: gl12}]
 
     - id: raft-regions
@@ -388,7 +405,7 @@
       because: "`survive: region`"
       rank: 54
       step:
-        - say: "**Copy each home of {subject} asynchronously to another region.** Promoting the copy loses the unreplicated writes."
+        - say: "**Copy each home of {subject} asynchronously to another region.**"
         - if: finite(group.loss) && group.loss > 0.0
           also: The RPO holds only while the lag is under {time(group.loss)}, so alert at half of that.
         - if: group.automatic
@@ -397,7 +414,21 @@
           also: That needs a witness in a third place.
         - if: "!group.automatic"
           also: An operator moves a lost home, and fences it first.
+      gap:
+        - say: Losing a region loses its unreplicated writes to {subject}.
+        - if: &needs_history group.strict || group.operations.exists(o, o.session || o.causal || o.exactly_once || o.model == 'sequential' || o.atomicity == 'all-or-nothing' || o.on_partition == 'refuse')
+          also: The promoted copy can lack what clients have seen, so the other guarantees hold only between failovers.
       test: Rehearse the loss of a region, and measure its time and the lost writes.
+      admits:
+        - multi-leader-loses-unsent-writes
+        - required-model-not-provided: *needs_history
+          stated-consistency-not-met: *needs_history
+          stated-session-guarantee-missed: *needs_history
+          current-read-from-unconfirmed-copy: *needs_history
+          partition-behavior-not-met: group.operations.exists(o, o.on_partition == 'refuse')
+          invariant-not-met: *needs_history
+          exactly-once-not-met: *needs_history
+          atomicity-not-met: *needs_history
       sources: [{cite: patroni-multi-dc}]
 
     - id: synchronous
@@ -418,13 +449,13 @@
   traits:
     by_consensus:
       means: Raft elects its leader.
-      is: group.replication in ['raft', 'raft-regions']
+      is: group.replication in ['raft', 'raft-regions'] || group.scheme in ['home', 'escrow'] && (group.recovery_time <= 30.0 || group.faults > 1.0)
     across_regions:
       means: Its commits wait for a second region.
-      is: group.replication in ['two-regions', 'raft-regions'] || group.recovery == 'synchronous'
+      is: group.replication in ['two-regions', 'raft-regions'] || group.recovery == 'synchronous' || group.scheme == 'bft' && size(system.allowed_regions) > 1
     fails_over:
       means: A standby or a voter replaces its leader.
-      is: "!(group.replication in ['none', 'one-node']) || group.scheme in ['home', 'escrow', 'multi-leader']"
+      is: "!(group.replication in ['none', 'one-node']) || group.scheme in ['home', 'escrow', 'multi-leader', 'bft']"
     shortest_timeout:
       means: The shortest timeout that normal delays do not trigger.
       type: number
@@ -484,28 +515,39 @@
         **`survive: region` against residency.** Surviving needs a copy of {subject} in another region. This keeps residency; to have
         both, add a second region in each jurisdiction.
     - say: "**`survive: region` with one region.** Surviving needs a copy of {subject} elsewhere. Add a region, or require `zone`."
-  admits: [requirements-contradict, outage-without-recovery-objective]
+  admits: [requirements-contradict, outage-without-recovery-objective, data-loss-not-met, no-loss-while-cut-off]
   sources: [{cite: crdb-surv}]
 
 - note: no-second-region-to-run-in
   question: replication
   subject: operation
-  for: operation.survive == 'region' && !system.multi_region && size(operation.items) == 0 && !operation.offline
+  for: operation.survive == 'region' && size(system.allowed_regions) == 1 && operation.items.all(i, i.scheme == 'disposable') && !operation.offline
   gives_up: [survive, recovery_time]
   rank: 84
   conflict: "**`survive: region` for {subject}.** There is no second region to run in. Add one, or require `zone`."
-  admits: [requirements-contradict, one-region-while-a-region-must-be-survived]
+  admits: [requirements-contradict, one-region-while-a-region-must-be-survived, all-copies-in-one-zone, data-loss-not-met]
 
 - note: no-second-zone
   question: replication
   subject: group
-  for: group.survive == 'zone' && group.leader.zones == 1.0 && !(group.scheme in ['derived', 'disposable', 'bft'])
+  for: group.survive == 'zone' && group.leader.zones == 1.0 && group.scheme != 'disposable' && !(group.scheme == 'bft' && size(system.allowed_regions) > 1)
   gives_up: [survive, recovery_time, data_loss]
   affected: group.operations.filter(o, o.survive == 'zone')
   rank: 85
   conflict: "**`survive: zone` with one zone.** The replicas of {subject} fail together. Add two zones to {group.leader}."
   admits: [requirements-contradict]
   sources: [{cite: crdb-surv}]
+
+- note: no-second-zone-to-run-in
+  question: replication
+  subject: operation
+  for:
+    - operation.survive == 'zone' && !operation.offline && operation.items.all(i, i.scheme == 'disposable')
+    - system.allowed_regions.all(r, r.zones == 1.0)
+  gives_up: [survive, recovery_time]
+  rank: 84
+  conflict: "**`survive: zone` for {subject}.** Its region has one zone. Add two more."
+  admits: [requirements-contradict, stopped-by-a-loss-to-be-survived, all-copies-in-one-zone]
 
 - note: service-in-one-place
   question: replication
@@ -519,7 +561,22 @@
   conflict: >-
     **`survive: {operation.survive}` for {subject}.** {operation.services} runs in one {operation.survive}, and stops with it. Run it in a
     second one too.
-  admits: [requirements-contradict]
+  admits: [requirements-contradict, service-in-the-region-to-be-survived]
+
+- note: service-instances
+  question: replication
+  subject: service
+  for: "!service.external && size(service.regions) > 0 && !service.has_one_zone && !service.states_instances && system.operations.exists(o, service in o.services && o.must_stay_up)"
+  step: "**Run several instances of {subject},** in different failure domains."
+  edits:
+    - set: {services: {"{service}": {instances: "{system.voters * double(size(service.regions))}"}}}
+
+- note: few-replicas
+  question: replication
+  subject: group
+  for: group.faults > 1.0 && (group.replication in ['two-regions', 'recovery-region'] || group.scheme == 'multi-leader' || group.recovery == 'asynchronous')
+  gap: One standby of {subject} does not tolerate {group.faults} failed nodes. For that, run a Raft group of {group.voters} in each region.
+  admits: [too-few-spare-nodes, fewer-acks-than-faults]
 
 - note: local-commits-lose-writes
   question: replication
@@ -538,13 +595,22 @@
 - note: lag-beyond-rpo
   question: replication
   subject: group
-  for: group.regional && !group.across_regions && group.scheme in ['leader', 'home'] && group.loss > 0.0 && group.loss < system.outage
+  for: group.regional && !group.across_regions && group.scheme in ['leader', 'home'] && group.loss > 0.0 && group.loss < max_of([system.outage, system.pause])
   rank: 70
   gap: >-
-    A partition of {time(system.outage)} outlasts the {time(group.loss)} RPO of {subject}. Reject writes once the lag reaches the RPO, or
+    A partition or a pause of {time(max_of([system.outage, system.pause]))} outlasts the {time(group.loss)} RPO of {subject}. Reject writes once the lag reaches the RPO, or
     accept a larger loss.
   admits: [data-loss-not-met]
   sources: [{cite: abadi12}]
+
+- note: shared-commit
+  question: replication
+  subject: group
+  for:
+    - group.regional && !group.across_regions && group.scheme in ['leader', 'home'] && group.loss > 0.0
+    - group.writers.exists(o, o.data_loss == 0.0 && (size(o.events) + size(o.calls) > 0 || o.writes.exists(i, i.group != group)))
+  gap: Events and references that commit with {subject} share that RPO, so a region failure can lose them too.
+  admits: [acknowledged-inside-one-region, data-loss-not-met]
 
 - note: deadline-during-failover
   question: detection
@@ -553,6 +619,27 @@
   gap: A failover of {subject} can outlast the deadline of {group.operations.filter(o, o.background && o.deadline < 2.0 * group.suspect_after + 15.0)}.
   admits: [deadline-shorter-than-failover]
 
+- note: one-zone
+  question: replication
+  subject: group
+  for: system.multi_region && group.leader.zones == 1.0 && group.scheme in ['leader', 'derived', 'file'] && !group.across_regions && group.replication != 'one-node'
+  gap: "{group.leader} has one zone, so writes to {subject} stop with that zone{group.regional ? ' until the regional failover' : ''}."
+  admits: [voters-in-two-domains, acknowledging-copies-in-one-zone, {failure-not-survived: group.regional && !group.automatic}]
+
+- note: shared-fate
+  question: replication
+  subject: system
+  for: system.shares_fate
+  gap: The layouts ignore `shared_fate`. Count places that fail together as one failure domain.
+  admits: [zones-share-a-fate]
+
+- note: backups
+  question: replication
+  subject: system
+  for: system.items.exists(i, i.primary || i.authority == 'file')
+  step: "**Keep isolated, monitored backups** with point-in-time recovery."
+  sources: [{cite: pg-archive}]
+
 - note: power-loss
   question: replication
   subject: system
@@ -560,9 +647,42 @@
   step: "**Flush each commit to disk before acknowledging it.** Replication alone does not survive a power failure on all nodes."
   sources: [{cite: pg-conf}]
 
+- subject: system
+  traits:
+    services_abroad:
+      means: The team's services that run in a data center in which data may not be stored.
+      type: services
+      is: system.services.filter(s, !s.external && s.regions.exists(r, r in system.regions && !r.allowed))
+
+- note: service-against-residency
+  question: replication
+  subject: system
+  for: size(system.services_abroad) > 0
+  gap: Any data that {system.services_abroad} reads leaves the allowed regions. Run it only there.
+  admits: [constraint-not-met]
+
 - note: residency
   question: replication
   subject: item
   for: (system.has_residency || item.resident) && !item.at_edge && item.scheme in ['leader', 'derived', 'file', 'disposable', 'leaderless']
-  implements: [residency]
+  implements: [{residency: size(system.services_abroad) == 0}]
   answer: Every copy and backup stays in the allowed regions
+
+- note: resident-copies
+  question: replication
+  subject: item
+  for:
+    - item.resident && size(system.regions + system.edges) > 1 && item.authority != 'bft'
+    - item.writers.exists(o, size(o.events) + size(o.calls) > 0 || size(o.writes) > 1) || system.items.exists(i, item in i.sources) || item.at_edge
+  gap: Events about {subject}, and data derived from it, are not kept in its region. Send only IDs, or run their stores in each region.
+  admits: [copy-outside-residency]
+
+- note: expiry-against-retention
+  question: replication
+  subject: item
+  for: item.expiry < item.retention && !item.has_transient_states
+  gives_up: [keep_for]
+  rank: 80
+  conflict: >-
+    **`expires_after` against `keep_for` for {subject}.** An item expires after {time(item.expiry)}, but must be kept for
+    {time(item.retention)}. Expire only a status (`transient`), or change either time.

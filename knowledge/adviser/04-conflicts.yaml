@@ -15,7 +15,8 @@
       lead: Reject an edit of {subject} whose base version is no longer current.
       step: "**Apply an edit of {subject} only if its base version is current,** and otherwise return it to its author."
       edits:
-        - set: {data: {"{item}": {conflict: reject}}}
+        # A spec's `reject` means that no replica accepts an edit alone. Here, the application returns it afterward.
+        - replace: {data: {"{item}": {conflict: application}}}
       sources: [{cite: klep17}]
 
     - id: union
@@ -81,12 +82,10 @@
           If one of two concurrent writes may be lost, that is enough. If not, detect them with version vectors, and keep both. If each
           write is a new record, merge by union.
         assumption: This assumes that one of two concurrent writes may be lost.
-      gap:
-        - if: item.conflict == 'last-writer-wins'
-          say: Last writer wins silently loses one of two concurrent writes to {subject}.
+      gap: Last writer wins silently loses one of two concurrent writes to {subject}.
       edits:
-        - set: {data: {"{item}": {conflict: last-writer-wins, timestamps: hybrid}}}
-      admits: [no-lost-update, newest-edit-replaces-the-other]
+        - replace: {data: {"{item}": {conflict: last-writer-wins, timestamps: hybrid}}}
+      admits: [no-lost-update, newest-edit-replaces-the-other, plain-count-drifts, last-writer-drops-members]
       sources: [{cite: shapiro11}, {cite: hlc14}]
 
     - id: counter
@@ -113,6 +112,8 @@
         duplicate: Merging the same state twice changes nothing.
       edits:
         - set: {data: {"{item}": {conflict: merge}}}
+        - if: item.type == 'register'
+          replace: {data: {"{item}": {type: counter}}}
       sources: [{cite: shapiro11}]
 
     - id: set
@@ -127,6 +128,8 @@
         **Make {subject} an observed-remove set.** Each addition has a unique tag, and a removal deletes only the tags that it has seen.
       edits:
         - set: {data: {"{item}": {conflict: merge}}}
+        - if: item.type == 'register'
+          replace: {data: {"{item}": {type: set}}}
       sources: [{cite: shapiro11}, {cite: bieniusa12}]
 
     - id: sequence
@@ -142,6 +145,8 @@
         needs a move operation.
       edits:
         - set: {data: {"{item}": {conflict: merge}}}
+        - if: item.type == 'register'
+          replace: {data: {"{item}": {type: sequence}}}
       sources: [{cite: roh11}, {cite: yjs}]
 
     - id: fields
@@ -157,6 +162,8 @@
         concurrent values, and show the same one on every replica until a user chooses.
       edits:
         - set: {data: {"{item}": {conflict: merge}}}
+        - if: item.type == 'register'
+          replace: {data: {"{item}": {type: map}}}
       sources: [{cite: klep17j}, {cite: automerge}]
 
     - id: siblings
@@ -183,7 +190,7 @@
   conflict: >-
     **The limit on {subject} against merging.** Two offline changes can each be valid and together pass the limit. Accept both, and
     clamp the displayed value. To keep the limit exact, give each replica a share (`escrow`).
-  admits: [inferred-model-not-provided]
+  admits: [inferred-model-not-provided, required-model-not-provided]
   sources: [{cite: bailis15}]
 
 - note: overwritten-against-data-loss
@@ -215,6 +222,21 @@
         An origin can be cut off for {time(system.outage)}, so {subject} cannot react to its data within {time(operation.deadline)}. Do
         urgent checks at the origin.
   sources: [{cite: klep17}]
+
+- note: early-event
+  question: conflicts
+  subject: operation
+  for: operation.trigger == 'message' && operation.reads.exists(i, (i.at_edge || i.merges) && i.writers.exists(w, w in operation.producers || size(operation.producers) == 0))
+  gap: An event can reach {subject} before the change that it announces. Put the data in the event, or retry until the change has arrived.
+  admits: [event-overtakes-synchronization, read-your-writes, convergence]
+  sources: [{cite: klep17}]
+
+- note: last-write-at-leader
+  question: conflicts
+  subject: item
+  for: item.conflict == 'last-writer-wins' && item.primary && !item.merges && size(item.writers) > 0
+  gap: With `last-writer-wins`, a write to {subject} silently replaces one that its author has not seen.
+  admits: [newest-edit-replaces-the-other]
 
 - note: tombstones
   question: conflicts

@@ -6,6 +6,13 @@
       means: A restore or a failover can lose acknowledged commits.
       is: system.groups.exists(g, g.replication == 'one-node' || g.recovery == 'asynchronous')
 
+- subject: operation
+  traits:
+    patience:
+      means: How long its client waits.
+      type: number
+      is: least([operation.latency, operation.timeout])
+
 - subject: call
   traits:
     own:
@@ -49,10 +56,10 @@
         - call.has_effect != 'yes' || size(call.service.operations) > 1
         - call.fetches || call.only_shows || call.has_effect == 'unknown' && call.hints && 'lookup' in call.service.hints
     wait:
-      means: How long the caller waits; within its latency target, or else twice the callee's latency.
+      means: How long the caller waits; within its client's patience, or else twice the callee's latency.
       type: number
       is: >-
-        finite(call.operation.latency) && call.operation.latency > 0.0 ? timer(0.8 * call.operation.latency) :
+        call.operation.patience > 0.0 && finite(call.operation.patience) ? timer(0.8 * call.operation.patience) :
         call.service.latency > 0.0 ? 2.0 * call.service.latency : 10.0
     precedes_writes:
       means: The operation's writes record the call's result.
@@ -61,7 +68,7 @@
         call.operation.background && !call.notifies && call.operation.updates.exists(w, w.changes_state || w.item.has_states || w.item.large))
     too_slow:
       means: The callee's latency exceeds that wait.
-      is: "!call.operation.background && call.service.latency >= call.operation.latency"
+      is: "!call.operation.background && call.service.latency >= call.operation.patience"
     too_often_down:
       means: The callee's availability is below the caller's target.
       is: "!call.operation.background && call.service.availability > 0.0 && call.service.availability < call.operation.availability"
@@ -93,15 +100,9 @@
           - if: "!call.operation.background"
             say: A call to {call.service} times out, and the request falls back or fails.
       edits:
-        - set: {operations: {"{call.operation}": {call_timeout: "{notation(call.wait)}", circuit_breaker: "true"}}}
-        - if: size(call.service.operations) == 1 && call.has_effect == 'unknown'
+        - set: {operations: {"{call.operation}": {call_timeout: "{notation(call.wait)}", circuit_breaker: "{call.operation.background ? '' : 'true'}"}}}
+        - if: call.has_effect == 'unknown' && !call.shares_callee
           set: {services: {"{call.service}": {read_only: "true"}}}
-      # A spec cannot say that only some calls to a service read.
-      admits:
-        - done-again-after-a-break: &shared_callee size(call.service.operations) > 1 && call.has_effect != 'no'
-          every-instance-runs-it: *shared_callee
-          redelivery-repeats-the-effect: *shared_callee
-          effect-and-record-not-bound: *shared_callee
       sources: [{cite: sre16}]
 
     - id: participant
@@ -182,6 +183,12 @@
         - if: call.has_effect == 'unknown' && !call.operation.exactly_once
           say: The call from {subject} to {call.service} is assumed to have an effect that must succeed (`read_only`, `optional`).
 
+- subject: call
+  traits:
+    shares_callee:
+      means: Some call to the same service has an effect.
+      is: call.service.operations.exists(o, o.calls.exists(c, c.service == call.service && c.purpose != 'read' && c.has_effect != 'no'))
+
 - subject: write
   traits:
     takes:
@@ -229,8 +236,11 @@
         operation.own_writes.exists(i, i.beyond_one_leader && size(i.keys) > 0) &&
         size(merged(operation.own_writes.map(i, i.keys))) > 1
     can_prepare:
-      means: All its steps are the team's own services, in one region.
-      is: operation.steps.all(c, c.own) && size(merged(operation.steps.map(c, c.service.regions))) <= 1
+      means: It commits to several of the team's own databases, in one region.
+      is:
+        - operation.steps.all(c, c.own) && size(merged(operation.steps.map(c, c.service.regions))) <= 1
+        - size(operation.steps) + size(operation.own_writes) > 1 && !operation.offline
+        - merged([operation.local_writes] + operation.steps.map(c, c.items) + system.operations.filter(o, operation in o.callers).map(o, o.items)).all(i, 'transactions' in i.provided)
     holds_expire:
       means: What it reserves can expire, or be released by a job.
       is: >-
@@ -247,7 +257,7 @@
     wait:
       means: How long a client waits for the steps before it gets a pending response.
       type: number
-      is: timer(0.8 * least([operation.latency, 12.5]))
+      is: timer(0.8 * least([operation.patience, 12.5]))
 
 - table: transaction
   title: Transactions
@@ -269,7 +279,9 @@
       failures:
         duplicate: Its signed ID is already in the log, so it returns the first result.
       edits:
-        - set: {operations: {"{operation}": {idempotency_key: request-id, guard: single-writer}}}
+        - set: {operations: {"{operation}": {idempotency_key: request-id}}}
+        - if: operation.coordinated_by == '2pc'
+          replace: {operations: {"{operation}": {coordinated_by: "~"}}}
       sources: [{cite: pbft99}]
 
     - id: local
@@ -278,6 +290,9 @@
         - {if: "operation.steps.exists(c, !c.own)", fact: a third party joins no transaction}
         - {if: size(operation.steps) > 0, fact: its data has several owners}
       implements: [{atomicity: size(operation.other_writes) == 0 && !operation.spans_partitions}]
+      edits:
+        - if: operation.coordinated_by == '2pc'
+          replace: {operations: {"{operation}": {coordinated_by: "~"}}}
       answer: One local transaction
       because:
         - if: size(operation.other_writes) == 0 && !operation.offline && !operation.spans_partitions && (size(operation.own_writes) > 1 || operation.writes_strict)
@@ -286,7 +301,9 @@
 
     - id: delegated
       title: One call to the owner
-      only_if: size(operation.steps) == 1 && operation.steps[0].own && size(operation.own_writes) == 0
+      only_if:
+        - size(operation.steps) == 1 && operation.steps[0].own && size(operation.local_writes) == 0
+        - operation.writes.exists(i, i.primary) || operation.calls.all(c, c.purpose in ['read', 'participant'])
       implements: [atomicity]
       answer: One transaction in {operation.steps}
       because: one owner commits
@@ -386,6 +403,8 @@
         - say: "A saga has no isolation: others can see {subject} half done, so show it as pending."
         - if: "!operation.goes_forward"
           also: An undo can fail too, so retry it and alert.
+        - if: operation.goes_forward
+          also: A rejected step leaves it half done until a person acts.
       failures:
         slow-node: A step of {subject} times out, and stays pending until its outcome is known.
         restart: A worker resumes each unfinished saga from its last recorded step.
@@ -414,7 +433,11 @@
       cost: >-
         Every participant must be up, and a failed coordinator leaves rows locked until it recovers. With one owner for the data, it
         would be a local transaction.
-      gap: Two-phase commit makes {subject} atomic, but a reader of two owners can still see one commit before the other.
+      gap:
+        - say: Two-phase commit makes {subject} atomic, but a reader of two owners can still see one commit before the other.
+        - if: &outsiders operation.calls.exists(c, c.service.external)
+          also: It does not bind {operation.calls.filter(c, c.service.external)}, so make that call outside the transaction.
+      admits: [{two-phase-commit-with-outsider: *outsiders}]
       failures:
         leader: If the coordinator of {subject} fails, prepared rows stay locked until its successor resends the decision.
       test: Kill the coordinator of {subject} between prepare and commit.
@@ -448,7 +471,6 @@
       step: >-
         **In {subject}, never resend an old value to {call.service},** because it could arrive after a newer one. After a timeout or a
         takeover, read the actual state and compute a new value.
-      admits: [done-again-after-a-break, redelivery-repeats-the-effect, every-instance-runs-it]
       sources: [{cite: azure-iot-commands}]
 
     - id: look-up
@@ -474,18 +496,28 @@
           also: Hold back a key's later calls meanwhile.
       fork:
         ask: Is a missed call from {subject} to {call.service} worse than a repeated one?
-        if_yes: [{set: {operations: {"{call.operation}": {tolerates: [duplicate]}}}}]
+        if_yes: [{operations: call.operations, set: {operations: {"{each}": {requirements: {exactly_once: "false"}}}}}]
         if_no: [{operations: call.operations, set: {operations: {"{each}": {requirements: {exactly_once: "true"}}}}}]
-        if: "!call.tolerates_duplicate && !call.operation.harmless && !call.operation.exactly_once && (!call.notifies || call.service.idempotency_keys == 'no')"
-        key: tolerates
+        if:
+          - "!call.tolerates_duplicate && !call.operation.harmless && !call.operation.states_exactly_once"
+          - "!call.notifies || call.service.idempotency_keys == 'no' && size(call.operation.writes) == 0"
+        key: exactly_once
         text: >-
           If a missed call is worse than a repeated one, keep this. If a repeat is worse, record the attempt first, and never resend after
           a timeout or a crash.
         assumption: This assumes that a missed call is worse than a repeated one.
       gap:
-        - if: "!call.tolerates_duplicate && !call.operation.harmless"
+        - if: &unaccepted "!call.tolerates_duplicate && !('duplicate' in call.operation.tolerates) || call.operation.exactly_once"
           say: After a timeout or a crash, {call.service} can receive the same message twice.
-      admits: [redelivery-repeats-the-effect, done-again-after-a-break, key-unknown-to-callee, effect-retried-without-a-key, every-instance-runs-it]
+      admits:
+        - redelivery-repeats-the-effect: *unaccepted
+          done-again-after-a-break: *unaccepted
+          key-unknown-to-callee: *unaccepted
+          effect-retried-without-a-key: *unaccepted
+          every-instance-runs-it: *unaccepted
+          retriable-step-not-idempotent: *unaccepted
+          once-per-entity: *unaccepted
+          exactly-once-not-met: *unaccepted
       sources: [{cite: helland09}]
 
     - id: reconcile
@@ -498,9 +530,9 @@
         - if: system.loses_commits
           say: A restore or a failover can lose the record of a call to {call.service}, so reconcile all pending work before resuming.
       fork:
-        ask: Does {call.service} accept idempotency keys?
-        if_yes: [{set: {services: {"{call.service}": {idempotency_keys: "true"}}}}]
-        if_no: [{set: {services: {"{call.service}": {idempotency_keys: "false"}}}}]
+        ask: Does {call.service} lack support for idempotency keys?
+        if_yes: [{set: {services: {"{call.service}": {idempotency_keys: "false"}}}}]
+        if_no: [{set: {services: {"{call.service}": {idempotency_keys: "true"}}}}]
         if: call.service.idempotency_keys == 'unknown'
         key: idempotency_keys
         text: If {call.service} accepts idempotency keys, resend with the same key instead.
@@ -531,6 +563,7 @@
   admits:
     - more-available-than-its-callee: operation.steps.exists(c, c.too_often_down)
       callee-slower-than-the-target: operation.steps.exists(c, c.too_slow)
+      gives-up-before-callee-answers: operation.steps.exists(c, c.too_slow)
   sources: [{cite: helland09}]
 
 - note: third-party-target
@@ -575,6 +608,21 @@
     - if: operation.calls.exists(c, !c.own && c.purpose in ['effect', 'command'])
       say: "**`all-or-nothing` for {subject}.** A third party joins no transaction, so partial results will exist. Accept `atomicity: eventual`."
     - say: "**`all-or-nothing` for {subject}.** Its effects commit separately, so partial results will exist. Accept `atomicity: eventual`."
+  sources: [{cite: gms87}]
+
+- note: isolation-across-commits
+  question: transactions
+  subject: operation
+  for:
+    - operation.isolated && operation.designed && !operation.offline
+    - >-
+      operation.transaction == 'saga' || operation.transaction == 'intent' && size(operation.items) > 1 && operation.updates.exists(w, w.takes || w.kind == 'append' && w.item.has_states) ||
+      operation.transaction != 'two-phase-commit' && size(merged([operation.items.map(i, i.group)])) > 1
+  gives_up: [consistency]
+  rank: 82
+  conflict: >-
+    **`consistency: {operation.model}` for {subject}.** It needs several transactions, and another request can commit between them. Keep
+    its data in one database, or require `linearizable`.
   sources: [{cite: gms87}]
 
 - note: different-partition-keys
@@ -648,17 +696,99 @@
     that work must stand, hand the rejection to a person. Never compensate on a timeout, and alert on work that stays pending.
   sources: [{cite: gms87}, {cite: rich18}]
 
+- subject: operation
+  traits:
+    waits_for:
+      means: The calls with an effect that come before its last commit.
+      type: calls
+      is: >-
+        operation.calls.filter(c, c.purpose == 'delivery' && c.precedes_writes ||
+        c in operation.steps && operation.transaction in ['intent', 'saga'] && !operation.responds_early)
+    pending:
+      means: The items of its first commit, which are its reservations and the new rows that have a status.
+      type: items
+      is: merged([operation.reserved, operation.updates.filter(w, w.kind == 'append' && w.item.has_states && w.item in operation.own_writes).map(w, w.item)])
+    advanced:
+      means: The items whose status it changes after those calls.
+      type: items
+      is: >-
+        size(operation.waits_for) == 0 ? [] : operation.updates.filter(w, w.item in operation.own_writes && !(w.item in operation.pending) &&
+        (w.changes_state || w.item.has_states)).map(w, w.item)
+
+- note: status-around-call
+  question: transactions
+  subject: operation
+  for: operation.designed && size(operation.advanced) > 0
+  rank: 70
+  step:
+    - if: operation.waits_for.exists(c, c.outcome != 'resend')
+      say: "**In {subject}, key the call and its record by the row of {operation.advanced[0]},** so that two runs for one row make one call."
+  gap:
+    - say: In {subject}, the status of {operation.advanced} can change during the call, and the write then fails. Undo or escalate such a call.
+    - if: &unkeyed operation.waits_for.exists(c, c.outcome in ['look-up', 'reconcile'])
+      also: A stalled run can also call after another has taken over its row, and the callee cannot drop that repeat.
+  admits: [atomicity, atomicity-not-met, exactly-once-not-met, effect-and-record-not-bound, {once-per-entity: *unkeyed, key-unknown-to-callee: *unkeyed}]
+  sources: [{cite: rich18}]
+
+- note: shared-reservation
+  question: transactions
+  subject: write
+  for:
+    - write.operation.transaction in ['intent', 'saga'] && (write.item in write.operation.pending || size(write.operation.early_commits) > 0)
+    - write.item.has_states && !write.changes_state
+    - write.update == 'unknown' && !write.appends && !write.item.bounded || write.operation.steps.exists(c, c.outcome in ['look-up', 'reconcile'])
+  gap: >-
+    If two runs of {subject} write the same row of {write.item}, both can call, and the undo of one removes the other's write. Give each
+    run its own row.
+  admits: [atomicity, once-per-entity]
+
+- note: recreated-row
+  question: transactions
+  subject: write
+  for:
+    - write.operation.designed && write.item.primary && write.kind != 'delete' && write.item.updates.exists(w, w.kind == 'delete')
+    - >-
+      write.operation.transaction in ['intent', 'saga'] || write.operation.writes.exists(i, i.authority == 'file') ||
+      write.operation.trigger != 'request' && write.item.exclusive
+    - write.kind == 'append' || !write.changes_state
+  gap: A slow run of {subject} can recreate a row of {write.item} that was deleted meanwhile. Keep a tombstone, or never reuse an ID.
+  admits: [no-resurrection]
+
+- note: consumers-repeat-calls
+  question: transactions
+  subject: operation
+  for: >-
+    operation.exactly_once && system.operations.exists(o, operation in merged([o.producers] + o.producers.map(p, p.producers)) &&
+    o.calls.exists(c, c.outcome in ['resend', 'reconcile', 'new-command'] && c.service.idempotency_keys == 'no'))
+  gap: "`exactly_once` for {subject} does not cover a consumer's call to a service without idempotency keys."
+  admits: [exactly-once-not-met]
+
+- note: stuck-rows
+  question: transactions
+  subject: item
+  for: item.has_transient_states && item.writers.exists(o, o.designed && (o.trigger == 'webhook' || size(o.calls) > 0))
+  gap: A lost webhook or a call that keeps failing can leave a row of {subject} in a transient status. Add a job that settles old rows.
+  admits: [reconciliation, no-stuck-state, missing-error-transition]
+  sources: [{cite: helland09}]
+
+- note: orphans
+  question: transactions
+  subject: item
+  for: item.has_parent
+  gap: A row of {subject} outlives its parent unless each change that ends the parent also deletes it.
+  admits: [no-orphan]
+
 - table: publication
   title: Publishing events
   question: transactions
   subject: operation
-  for: operation.designed && size(operation.events) > 0 && operation.writes.exists(i, i.primary)
+  for: operation.designed && size(operation.events) > 0 && operation.writes.exists(i, i.primary || i.authority == 'file')
   options:
     - id: follow-log
       title: Follow the replicated log
       only_if:
         any:
-          - system.byzantine
+          - system.byzantine || operation.writes.all(i, !i.primary)
           - operation.writes.exists(i, 'transactions' in i.provided) && operation.published_by in ['cdc', 'event-sourcing']
           - >-
             size(operation.writes) == 1 && operation.transaction == 'local' && operation.published_by != 'outbox' &&

@@ -3,14 +3,38 @@
 - subject: write
   traits:
     online:
-      means: A server applies it, by a protocol that no blueprint defines.
-      is: write.operation.designed && !write.operation.offline
+      means: One place decides it, by a protocol that no blueprint defines.
+      is: write.operation.designed && (!write.operation.offline || write.item.at_edge)
+    is_central:
+      means: That place holds all of the item, so a guard there keeps its invariants.
+      is: "!(write.item.authority in ['local-share', 'local-owner', 'escrow'])"
 
 - subject: item
   traits:
     serialized:
       means: A writer requires serializable isolation.
-      is: item.writers.exists(o, o.serializable)
+      is: item.writers.exists(o, o.serializable) || item.updates.exists(w, w.guard == 'serializable')
+
+# The analysis would take a write to an item that is also read for a read-modify-write.
+- note: appended-row
+  subject: write
+  for: write.operation.designed && write.kind == 'append' && write.update == 'unknown' && write.item in write.operation.reads
+  edits:
+    - set: {operations: {"{write.operation}": {writes: {"{write.item}": {update: append}}}}}
+
+- note: phantom-guard
+  question: transactions
+  subject: write
+  for:
+    - write.online && write.kind == 'append' && write.item in write.operation.reads && write.guard == 'unknown'
+    - write.item.bounded || intersects(write.item.invariants, ['exactly-one', 'sequential-id', 'balanced', 'sum-preserved', 'monotonic'])
+  needs: [conditional-writes]
+  step: "**Run {subject}, and the other writers of {write.item}, at serializable isolation** if no row can be locked before the insert."
+  edits:
+    - set: {operations: {"{write.operation}": {writes: {"{write.item}": {guard: serializable}}}}}
+    - operations: write.item.writers
+      set: {operations: {"{each}": {isolation: "{each.model == 'strict-serializable' ? each.model : 'serializable'}"}}}
+  sources: [{cite: pg-iso}]
 
 - note: limit-guard
   question: transactions
@@ -18,9 +42,9 @@
   for:
     - write.online && write.item.bounded && write.kind != 'delete'
     - write.kind != 'transition' || !(write.item.class in ['money', 'inventory', 'counter'])
-    - write.kind != 'increment' || 'upper-bound' in write.item.invariants
+    - write.kind != 'increment' || 'upper-bound' in write.item.invariants || write.item in write.operation.reads
   needs: [conditional-writes]
-  implements: [invariants]
+  implements: [{invariants: write.is_central}]
   answer: A guard in the write
   rank: 47
   lead: Enforce the limit on {write.item} inside the transaction that writes it.
@@ -49,7 +73,7 @@
     - write.online && write.item.exclusive && write.kind != 'delete'
     - "'unique' in write.item.invariants || write.kind != 'transition' && !write.item.serialized"
   needs: [conditional-writes]
-  implements: [invariants]
+  implements: [{invariants: write.is_central}]
   answer: A guard in the write
   rank: 46
   lead: Protect {write.item} with a constraint in the database.
@@ -62,9 +86,8 @@
       also: For time ranges, use an exclusion constraint.
   test: Run {subject} many times at once for one value, and check that only one wins.
   edits:
-    - if: write.kind == 'modify'
-      set: {operations: {"{write.operation}": {writes: {"{write.item}": {guard: row-lock}}}}}
-    - set: {operations: {"{write.operation}": {writes: {"{write.item}": {guard: unique-index}}}}}
+    - if: write.kind != 'transition' && !(write.kind == 'modify' && write.update == 'overwrite')
+      set: {operations: {"{write.operation}": {writes: {"{write.item}": {guard: unique-index}}}}}
   sources: [{cite: pg-unique}]
 
 - note: release-guard
@@ -82,7 +105,7 @@
   subject: write
   for: write.online && intersects(write.item.invariants, ['exactly-one', 'sequential-id', 'balanced', 'sum-preserved', 'monotonic', 'referential'])
   needs: [conditional-writes]
-  implements: [invariants]
+  implements: [{invariants: write.is_central}]
   answer: A guard in the write
   rank: 46
   lead: Enforce the invariants of {write.item} inside the transaction that writes it.
@@ -102,6 +125,8 @@
       also: Enforce references with a foreign key.
   test: Run {subject} many times at once on one item, and check the invariants of {write.item}.
   edits:
+    - if: "'sequential-id' in write.item.invariants && write.operation.items.all(i, 'conditional-writes' in i.provided)"
+      set: {operations: {"{write.operation}": {guard: row-lock}}}
     - set: {operations: {"{write.operation}": {writes: {"{write.item}": {guard: row-lock}}}}}
   sources: [{cite: bailis15}]
 
@@ -117,14 +142,17 @@
   edits:
     - if: write.kind != 'modify'
       set: {operations: {"{write.operation}": {writes: {"{write.item}": {guard: compare-and-set}}}}}
+    - set: {operations: {"{write.operation}": {writes: {"{write.item}": {from: "{write.prior_states}"}}}}}
+    - if: write.operation.trigger == 'webhook' && write.changes_state
+      set: {operations: {"{write.operation}": {writes: {"{write.item}": {otherwise: retry}}}}}
   sources: [{cite: pg-iso}]
 
 - note: lost-update-guard
   question: transactions
   subject: write
   for:
-    - write.online && write.kind == 'modify' && !write.item.bounded
-    - "!('exactly-one' in write.item.invariants) && !write.operation.serializable"
+    - write.online && (write.kind == 'modify' || write.kind == 'overwrite' && write.item.class == 'collaborative-document') && !write.item.bounded
+    - "!('exactly-one' in write.item.invariants) && (!write.operation.serializable || write.kind == 'overwrite')"
   needs: [conditional-writes]
   rank: 42
   lead: Guard the read-modify-write of {write.item} against lost updates.
@@ -147,7 +175,7 @@
       also: That works only within one partition, so partition by the unique key (for two parties, the sorted pair).
   test: Run {subject} many times at once on one item, and check that no update is lost.
   edits:
-    - set: {operations: {"{write.operation}": {writes: {"{write.item}": {guard: version}}}}}
+    - set: {operations: {"{write.operation}": {writes: {"{write.item}": {guard: "{write.kind == 'modify' ? 'version' : 'compare-and-set'}"}}}}}
   sources: [{cite: berenson95}]
 
 - note: state-check-guard
@@ -155,7 +183,7 @@
   subject: operation
   for:
     - operation.designed && !operation.offline && operation.transaction == 'local'
-    - operation.state_reads.exists(i, !(i in operation.writes) && i.has_transitions && 'conditional-writes' in i.provided)
+    - operation.state_reads.exists(i, !(i in operation.writes) && size(i.writers) > 0 && 'conditional-writes' in i.provided)
   needs: [conditional-writes]
   rank: 48
   step: >-
@@ -185,7 +213,7 @@
 - note: serializable-isolation
   question: transactions
   subject: operation
-  for: operation.designed && operation.serializable && size(operation.items) > 0 && !operation.offline
+  for: operation.designed && (operation.serializable || operation.updates.exists(w, w.guard == 'serializable')) && size(operation.items) > 0 && !operation.offline
   needs: [conditional-writes]
   rank: 49
   lead: Run {subject} at serializable isolation, which prevents write skew.
@@ -195,8 +223,63 @@
   test: Start two runs of {subject} that read the same rows and change different ones, and check that one is aborted.
   edits:
     - operations: merged([[operation]] + operation.items.map(i, i.writers))
-      set: {operations: {"{each}": {isolation: "{operation.model == 'strict-serializable' ? operation.model : 'serializable'}"}}}
+      set: {operations: {"{each}": {isolation: "{operation.model == 'strict-serializable' || each.model == 'strict-serializable' ? 'strict-serializable' : 'serializable'}"}}}
   sources: [{cite: pg-iso}]
+
+- note: log-order
+  subject: write
+  for: write.operation.designed && write.item.authority == 'bft'
+  edits:
+    - set:
+        operations:
+          "{write.operation}":
+            verified_by: "{write.operation.calls.exists(c, c.service.external) ? 'signature' : ''}"
+            isolation: "{write.operation.isolated ? write.operation.model : ''}"
+            writes: {"{write.item}": {guard: single-writer, from: "{write.prior_states}"}}
+
+- subject: operation
+  traits:
+    locked:
+      means: The items whose rows it locks, in that order.
+      type: items
+      is: >-
+        merged([operation.reads.filter(i, i in operation.writes || i in operation.state_reads), operation.writes])
+        .filter(i, 'conditional-writes' in i.provided)
+
+- note: unlocked-check
+  question: transactions
+  subject: operation
+  for:
+    - operation.designed && operation.writes_strict && !operation.serializable
+    - >-
+      operation.state_reads.exists(i, !(i in operation.writes) && (operation.transaction != 'local' || operation.writes.exists(j, j.group != i.group) ||
+      i.writers.exists(o, o.reads.exists(j, j in operation.writes))))
+  gap: >-
+    In {subject}, {operation.state_reads.filter(i, !(i in operation.writes))} can change after its check (write skew), unless one
+    serializable transaction holds the check and the write.
+  admits: [invariant, {required-model-not-provided: "operation.state_reads.exists(i, operation.writes.exists(j, j.group != i.group))"}]
+  sources: [{cite: berenson95}]
+
+- note: deadlock
+  question: transactions
+  subject: operation
+  for: >-
+    operation.designed && operation.locked.exists(a, i, operation.locked.exists(b, j, a < b &&
+    i.operations.exists(o, o.locked.exists(c, k, k == j && o.locked.exists(d, l, l == i && c < d)))))
+  gap: In {subject}, transactions can deadlock. Lock rows in one order, and retry an aborted transaction.
+  admits: [no-deadlock]
+  sources: [{cite: pg-locking}]
+
+- note: write-against-invariant
+  question: transactions
+  subject: write
+  for: "'monotonic' in write.item.invariants && write.update == 'decrement' || 'sequential-id' in write.item.invariants && write.kind == 'delete'"
+  gives_up: [invariants]
+  rank: 80
+  conflict:
+    - if: write.kind == 'delete'
+      say: "**`sequential-id` against {subject}.** A deletion from {write.item} leaves a gap. Mark the row as void instead."
+    - say: "**`monotonic` against {subject}.** It decrements {write.item}. Remove the invariant, or change the write."
 
 - note: expiry-guard
   question: clocks
@@ -273,8 +356,8 @@
       only_if:
         - "!operation.repeats && size(operation.steps) == 0"
         - any:
-            - operation.trigger == 'request' && !operation.writes.exists(i, i.class == 'money')
-            - operation.trigger == 'schedule' && !operation.kept_updates.exists(w, w.item.precious && !(w.kind in ['overwrite', 'transition', 'delete']))
+            - operation.trigger == 'request' && !operation.writes.exists(i, i.class == 'money') && (size(operation.calls) == 0 || operation.updates.all(w, w.kind != 'modify'))
+            - operation.trigger == 'schedule' && !operation.kept_updates.exists(w, w.item.precious && !(w.kind in ['overwrite', 'transition', 'delete']) || w.kind in ['increment', 'decrement', 'adjust', 'append'])
 
     - id: caller-key
       title: The caller's key
@@ -370,13 +453,16 @@
             **In {subject}, store the client's key for each user action under a unique constraint,** in the first commit. A repeat gets
             the stored result. Keep keys for longer than clients retry.
       gap:
-        - if: "!operation.offline && operation.writes.exists(i, i.authority in ['multi-leader', 'escrow'])"
+        - if: &per_region "!operation.offline && operation.writes.exists(i, i.authority in ['multi-leader', 'escrow'])"
           say: A retry of {subject} in another region is not recognized until the regions have exchanged keys.
       failures:
         duplicate: A repeat of {subject} finds the stored key, and starts no new work.
       test: Send one request to {subject} twice at the same time, and check that it takes effect once.
       edits:
         - set: {operations: {"{operation}": {idempotency_key: request-id}}}
+        - items: "operation.trigger == 'webhook' ? operation.writes.filter(i, i.authority == 'derived' && !i.appended && !i.counted) : []"
+          set: {operations: {"{operation}": {writes: {"{each}": {guard: version}}}}}
+      admits: [{exactly-once-not-met: *per_region}]
       sources: [{cite: leach-keys}, {cite: helland09}]
 
     - id: record-key

@@ -10,7 +10,7 @@
       means: The groups with one leader that decide its result.
       type: groups
       is: >-
-        merged([(size(operation.writes) > 0 ? operation.writes : operation.reads).filter(i, i.scheme == 'leader').map(i, i.group)])
+        merged([(size(operation.writes) > 0 ? operation.writes : operation.reads).filter(i, i.scheme in ['leader', 'bft'] || i.scheme == 'file' && !i.homed).map(i, i.group)])
     distant:
       means: A leader is too far away for its latency target.
       is: operation.led_groups.exists(g, !(g.leader in operation.near_regions))
@@ -30,6 +30,17 @@
       is: >-
         operation.reads.exists(i, i.authority == 'home' && i.resident ||
         i.scheme in ['leader', 'derived', 'file'] && operation.entries.exists(r, r != i.group.leader && !(r in i.group.standbys)))
+    reference_data:
+      means: The items that it only reads, and that one region leads.
+      type: items
+      is: operation.reads.filter(i, !(i in operation.writes) && (i.scheme in ['leader', 'derived'] || i.scheme == 'file' && !i.homed))
+    copies_reference_data:
+      means: It must not wait for that region, and need not see the latest values.
+      is:
+        - size(operation.writes) > 0 && !operation.strong && !operation.causal && !operation.session
+        - (operation.continues || size(operation.near_regions) == 0 || operation.writes.all(i, !i.has_current_value))
+        - size(operation.entries) > 1 && size(operation.reference_data) > 0 && !operation.copy_barred && size(operation.led_groups) == 0
+        - operation.reference_data.all(i, i.class != 'coordination')
     may_use_copy:
       means: It only reads, and need not see the latest value.
       is: size(operation.writes) == 0 && !operation.needs_latest && !operation.background && !system.byzantine
@@ -95,7 +106,7 @@
         - say: no target needs a copy
       rank: 10
       edits:
-        - if: size(operation.reads) > 0 && size(operation.copied) == 0
+        - if: size(operation.reads) > 0 && size(operation.copied) == 0 && !operation.copies_reference_data
           set: {operations: {"{operation}": {reads_from: leader}}}
       sources: [{cite: hw90}]
 
@@ -125,12 +136,14 @@
             **For {subject}, deliver writes in causal order.** Each write carries a version vector of what its author had seen,
             and stays hidden until those writes have arrived. Replicas relay each other's writes. A client carries its vector
             when it moves.
-        - say: "**Serve {subject} from a copy that has reached the client's last position** in each log that it has seen."
+        - say: "**For {subject}, have clients send their last position in each log with every request,** and use only a copy that has reached it."
       gap:
         - if: size(operation.reads) > 1
           say: Causal order covers single reads, so take the reads of {subject} from one snapshot.
       edits:
         - set: {operations: {"{operation}": {ordering_by: vector, session_by: position}}}
+        - operations: merged(operation.reads.map(i, i.writers))
+          set: {operations: {"{each}": {ordering_by: vector}}}
         - items: operation.items
           if: each.merges
           set: {stores: {"+{each.group.items[0]}-db": {guarantees: {reads: causal, writes: causal}}}}
@@ -161,7 +174,7 @@
         - if: "!operation.offline && operation.copied.exists(i, i.authority == 'derived')"
           also: For monotonic reads, use only a copy that has reached the highest source position that the client has read.
       edits:
-        - if: size(operation.copied) > 0
+        - if: size(operation.copied) > 0 || operation.offline && size(operation.reads) > 0
           set: {operations: {"{operation}": {session_by: overlay}}}
         - if: size(operation.reads) > 0
           set: {operations: {"{operation}": {session_by: position}}}
@@ -198,7 +211,8 @@
       only_if: >-
         operation.on_partition == 'refuse' || operation.consistency == 'server-copy' ||
         operation.offline && operation.writes.exists(i, i.authority == 'server-confirms') ||
-        operation.consistency == 'linearizable' && !(operation.items.all(i, i.authority in ['home', 'file']) && operation.items.exists(i, i.authority == 'home'))
+        operation.consistency == 'linearizable' && !(operation.items.exists(i, i.authority == 'home') &&
+        operation.items.all(i, i.authority in ['home', 'file'] && (i.homed || i.authority == 'home') || operation.copies_reference_data && i in operation.reference_data))
       implements: [{on_partition: operation.on_partition == 'refuse'}]
       answer:
         - {if: operation.offline, say: "CP: pending until the server confirms"}
@@ -213,8 +227,10 @@
       step:
         - if: "!(operation.consistency in ['linearizable', 'server-copy']) && !operation.offline"
           say: "**Reject {subject} at a replica that has lost contact with the others.**"
-      # A spec cannot say that a replica does so.
-      admits: [{partition-behavior-not-met: "operation.on_partition == 'refuse' && operation.consistency != 'linearizable'"}]
+      gap:
+        - if: &by_timeout "operation.on_partition == 'refuse' && operation.consistency != 'linearizable'"
+          say: A cut-off replica notices a partition only after a timeout, and runs {subject} until then.
+      admits: [{partition-behavior-not-met: *by_timeout}]
       failures:
         partition:
           - if: "!system.byzantine && !operation.offline"
@@ -251,10 +267,12 @@
         - if: (system.multi_region || 'cap' in system.asked) && !operation.copy_barred
           say: During a partition, keep serving {subject} from a local copy (AP).
       gap:
-        - if: operation.continues && (operation.session || operation.causal || operation.model == 'sequential') && operation.remote
+        - if: &waits_for_copy operation.continues && operation.consistency in ['session', 'causal', 'sequential'] && (operation.remote || operation.reads.exists(i, !i.primary && operation.entries.exists(r, r != i.group.leader)))
           say: A cut-off copy can lack the client's last write, so {subject} must overlay that write from the client.
-        - if: operation.consistency in ['eventual', 'bounded-staleness'] && operation.reads.exists(i, size(i.writers) > 0 && i.class in ['preferences', 'feed', 'session', 'money'])
+        - if: &misses_own_write operation.consistency in ['eventual', 'bounded-staleness'] && operation.reads.exists(i, i.class == 'session' || size(i.writers) > 0 && i.class in ['preferences', 'feed', 'money'])
           also: In {subject}, users may not see their own last change. If they must, require `session`.
+        - if: &misses_cause "!(operation.consistency in ['causal', 'sequential']) && operation.reads.exists(i, i.class == 'comments' && i.merges)"
+          also: In {subject}, a reply can appear before its cause. To prevent that, require `causal`.
       step:
         - if: operation.copy_barred
           say: "**Serve {subject} from a copy in the nearest region that residency allows.** Never use that copy to decide a write."
@@ -266,9 +284,7 @@
             say: Responses of {subject} can lack recent writes, so mark them as stale.
       edits:
         - set: {operations: {"{operation}": {reads_from: nearest}}}
-      admits:
-        - own-edit-vanishes: operation.consistency in ['eventual', 'bounded-staleness']
-          partition-behavior-not-met: operation.consistency in ['session', 'causal', 'sequential'] && operation.remote
+      admits: [{own-edit-vanishes: *misses_own_write, causal-order-missed: *misses_cause, partition-behavior-not-met: *waits_for_copy}]
       sources: [{cite: gl12}]
 
     - id: buffer
@@ -304,12 +320,8 @@
 - note: local-reference-data
   question: consistency
   subject: operation
-  for:
-    - operation.partition in ['merge', 'home'] && !operation.strong && (operation.continues || size(operation.near_regions) == 0)
-    - size(operation.entries) > 1 && operation.reads.exists(i, i.scheme == 'leader' && !(i in operation.writes)) && !operation.copy_barred
-  step: >-
-    **In {subject}, read {operation.reads.filter(i, i.scheme == 'leader' && !(i in operation.writes))} from an asynchronous copy in each
-    region.** During a partition, use its last known value.
+  for: operation.partition in ['merge', 'home'] && operation.copies_reference_data
+  step: "**In {subject}, read {operation.reference_data} from an asynchronous copy in each region,** even during a partition."
   edits:
     - set: {operations: {"{operation}": {reads_from: nearest}}}
   sources: [{cite: terry13}]
@@ -324,16 +336,23 @@
     - say: "**Check the age of the copy in {subject}.** Each copy tracks how far it reflects its source."
     - if: "!operation.continues"
       also: Beyond the bound, reject the read, or use the source if it can take the load.
-    - if: operation.reads.exists(i, size(i.writers) > 0 && i.writers.all(w, w.period > operation.staleness) && i.sources.exists(s, s in operation.reads))
-      also: Take closed periods from the derived data, and the newest part from its source.
     - if: operation.led_groups.exists(g, g.fails_over && g.suspect_after > operation.staleness)
       also: A failover takes longer than the bound.
+  gap:
     - if: operation.continues
-      also: The bound cannot hold during a longer partition, so keep responding and mark the response as stale.
-  # A spec cannot say that a copy rejects a read when it is too old.
+      say: In a longer partition, {subject} cannot keep the staleness bound, so mark the response as stale.
+    - if: &outlasted system.outage > operation.staleness || system.pause > operation.staleness
+      say: The stated partition or pause outlasts the staleness bound of {subject}, so the copy will be too old at times.
+    - if: &refreshed_late operation.reads.exists(i, size(i.writers) > 0 && i.writers.all(w, w.period + w.duration > operation.staleness) && i.sources.exists(s, s in operation.reads))
+      also: The derived data alone is too old for {subject}, so take the newest part from its source.
+    - if: &due_late operation.reads.exists(i, i.authority == 'derived' && i.writers.exists(w, finite(w.deadline) && w.period + w.deadline > operation.staleness))
+      also: The deadline of a refresh exceeds the staleness bound of {subject}, so shorten it.
   admits:
-    - staleness-bound-not-met: system.outage > operation.staleness || system.pause > operation.staleness
-      refresh-exceeds-staleness-bound: operation.reads.exists(i, i.sources.exists(s, s in operation.reads))
+    - staleness-bound-not-met: *outlasted
+      fresh-while-cut-off: operation.continues
+      requirements-contradict: operation.continues && system.outage > operation.staleness
+      refresh-exceeds-staleness-bound: *refreshed_late
+    - refresh-exceeds-staleness-bound: *due_late
   sources: [{cite: terry13}]
 
 - note: stale-authority
@@ -379,7 +398,7 @@
       also: To serve stale reads instead, put `availability` first in `priorities`.
   admits:
     [requirements-contradict, latest-while-cut-off, invariant-while-cut-off, no-loss-while-cut-off,
-     total-order-while-cut-off]
+     total-order-while-cut-off, fresh-while-cut-off]
   sources: [{cite: gl02}]
 
 - note: residency-against-partition
@@ -393,26 +412,55 @@
     cuts them off. This keeps residency.
   sources: [{cite: gl12}]
 
+- note: service-against-partition
+  question: partitions
+  subject: operation
+  for: operation.continues && !operation.offline && operation.services.exists(s, size(s.regions) > 0 && operation.clients.exists(r, r.kind == 'unknown' && !(r in s.regions)))
+  gives_up: [on_partition]
+  rank: 83
+  conflict: "**`on_partition: continue` for {subject}.** {operation.services} does not run in every client's region. Run it there too."
+
+- note: write-regions-against-partition
+  question: partitions
+  subject: operation
+  for:
+    - operation.continues && operation.partition in ['home', 'merge']
+    - operation.writes.exists(i, size(i.write_regions) > 0 && operation.entries.exists(r, !(r in i.write_regions)))
+  gives_up: [on_partition]
+  rank: 83
+  conflict: "**`written_in` against `on_partition: continue` for {subject}.** Some of its clients are in a region that may not write. Add that region."
+
+- note: callee-in-partition
+  question: partitions
+  subject: call
+  for: call.own && call.operation.continues && size(call.operation.entries) > 1 && call.operation.partition in ['home', 'merge', 'copy']
+  gap: During a partition, {subject} continues only if {call.service} and its data are on the same side.
+  admits: [unavailable-in-a-partition, partition-behavior-not-met]
+
 - note: partition-inside-region
   question: partitions
   subject: operation
-  for: operation.continues && operation.partition == 'refuse' && !operation.offline && !operation.remote
+  for: operation.continues && operation.partition in ['refuse', 'buffer'] && !operation.offline && !operation.remote
   rank: 50
   gap: During a partition, only clients that can reach the leader can run {subject}, so route clients away from a cut-off zone.
+  admits:
+    [partition-behavior-not-met, unavailable-in-a-partition, latest-while-cut-off, invariant-while-cut-off, no-loss-while-cut-off,
+     total-order-while-cut-off, refuses-where-it-must-go-on, fresh-while-cut-off, requirements-contradict]
   sources: [{cite: gl12}]
 
 - note: strong-consistency-given-up
   question: consistency
   subject: operation
   for:
-    - operation.strong && !operation.background && (!(operation.consistency in ['linearizable', 'none']) || size(operation.copied) > 0)
+    - (operation.strong || operation.model == 'sequential' || operation.model == 'causal' && (operation.consistency == 'server-copy' || operation.copied.exists(i, !i.primary || i.authority == 'escrow'))) && !operation.background
+    - "!(operation.consistency in ['linearizable', 'sequential', 'none']) || size(operation.copied) > 0"
     - "'consistency' in operation.own_requirements || !operation.accepts_stale"
     - "!(operation.offline && operation.items.all(i, i.authority in ['local-owner', 'server-confirms']) && size(operation.writes) > 0)"
   gives_up: [consistency]
   rank: 92
   lead:
     - if: "!operation.writes.exists(i, i.authority == 'local-accept')"
-      say: "As specified, {subject} cannot be strongly consistent."
+      say: "As specified, {subject} cannot have `consistency: {operation.model}`."
   conflict:
     - if: operation.copied.exists(i, i.authority == 'derived')
       say: >-
@@ -420,7 +468,7 @@
     - say: >-
         **`consistency: {operation.model}` for {subject}.** One current value needs a round trip, which a partition prevents and distance
         slows. This keeps local responses. To keep the model, use one leader, and reject clients that cannot reach it.
-  admits: [requirements-contradict, latest-while-cut-off]
+  admits: [requirements-contradict, latest-while-cut-off, current-read-too-far]
   sources: [{cite: gl02}, {cite: abadi12}]
 
 - note: latency-against-distance
@@ -444,8 +492,45 @@
         **Latency against RPO 0 for {subject}.** Reaching the leader, and committing in a second region
         {time(operation.led_groups[0].hop)} away, takes at least the whole {time(operation.latency)}. This keeps the data. Asynchronous
         replication would remove the second wait, and lose the last writes with a region.
-  admits: [requirements-contradict, region-loss-without-loss-too-fast]
+  admits: [requirements-contradict, region-loss-without-loss-too-fast, fresher-than-light, current-read-too-far, failover-far-from-the-service]
   sources: [{cite: abadi12}]
+
+- subject: operation
+  traits:
+    sends:
+      means: It stores a message or a pending call, which may go to a broker.
+      is: size(operation.events) > 0 || operation.calls.exists(c, c.purpose != 'read')
+    crosses_regions:
+      means: A request may wait for another region.
+      is:
+        any:
+          - operation.clients.exists(r, !(r in operation.entries)) || operation.copy_barred
+          - operation.partition in ['refuse', 'buffer'] && operation.items.exists(i, operation.entries.exists(r, r != i.group.leader))
+          - operation.partition != 'copy' && operation.items.exists(i, i.group.across_regions)
+          - system.multi_region && operation.sends && (operation.survive == 'region' || !operation.writes.exists(i, i.primary))
+
+- note: remote-round-trips
+  question: consistency
+  subject: operation
+  for:
+    - "!operation.background && !operation.offline && operation.crosses_regions && operation.latency <= max_of([0.05, 4.0 * system.longest_trip])"
+    - "!(operation.consistency == 'linearizable' && operation.led_groups.exists(g, operation in g.slow_operations || g.across_regions && operation in g.slow_across_regions))"
+  gap: In {subject}, a request can cross regions more than once. Add up those round trips against the latency target.
+  admits: [latency-below-round-trips, too-far-on-real-lines, current-read-too-far, fresher-than-light, failover-far-from-the-service]
+
+- note: availability-against-outage
+  question: partitions
+  subject: operation
+  for:
+    - operation.partition in ['refuse', 'buffer'] && operation.availability > 0.0
+    - system.outage > (1.0 - operation.availability) * 31557600.0
+    - operation.edges.exists(r, r.kind == 'site') || operation.items.exists(i, i.group.across_regions || !i.homed && operation.clients.exists(r, r.kind == 'unknown' && r != i.group.leader))
+  gives_up: [availability]
+  rank: 80
+  conflict: >-
+    **Availability against a partition for {subject}.** Rejecting cut-off clients for {time(system.outage)} exceeds the yearly downtime that
+    {percent(operation.availability)} allows. Add an independent link, or relax the target.
+  sources: [{cite: gl12}]
 
 - note: refresh-too-rare
   question: consistency
@@ -459,13 +544,23 @@
     **Staleness of {subject}.** The bound is {time(operation.staleness)}, and a refresh of the data takes longer. Refresh sooner,
     read the newest part from the source, or relax the bound.
 
+- note: refresh-against-quota
+  question: consistency
+  subject: operation
+  for: >-
+    finite(operation.staleness) && operation.reads.exists(i, i.authority == 'derived' &&
+    i.writers.exists(w, w.calls.exists(c, c.service.quota > 0.0 && w.rate > c.service.quota)))
+  gap: A quota limits the refresh of the data in {subject}, so a backlog can exceed the staleness bound.
+  admits: [staleness-bound-not-met]
+
 - note: no-current-value
   question: consistency
   subject: operation
-  for: operation.staleness == 0.0 && size(operation.copied) > 0
+  for: operation.staleness == 0.0 && (size(operation.copied) > 0 || operation.offline && size(operation.reads) > 0)
   gives_up: [staleness]
   rank: 80
-  conflict: "**`staleness: 0s` for {subject}.** It reads {operation.copied}, which can lag. Read the source at a single leader, or allow a bound."
+  conflict: "**`staleness: 0s` for {subject}.** It reads a copy that can lag. Read the source at a single leader, or allow a bound."
+  admits: [requirements-contradict, fresh-while-cut-off, fresher-than-light, current-read-too-far]
 
 - note: staleness-against-outage
   question: partitions

@@ -11,11 +11,11 @@
       type: number
       is: "least((size(lock.operations) > 0 ? lock.operations : system.operations).map(o, o.recovery_time))"
     ttl:
-      means: The lease time. A declared one is kept if it fits; otherwise it is at most a third of the RTO, and outlasts a pause if it can.
+      means: The lease time. A declared one is kept if it fits; otherwise it is at most a third of the RTO or a deadline, and outlasts a pause if it can.
       type: number
       is: >-
         lock.stated_lease < lock.recovery_time ? lock.stated_lease :
-        timer(max_of([0.3, least([lock.recovery_time / 3.0, max_of([15.0, 3.0 * system.pause])])]))
+        timer(max_of([0.3, least([lock.recovery_time / 3.0] + lock.operations.map(o, o.deadline / 3.0) + [max_of([15.0, 3.0 * system.pause])])]))
     renewal:
       means: The time between renewals.
       type: number
@@ -42,6 +42,10 @@
   subject: lock
   figures: [ttl, renewal, recovery_time]
   options:
+    - id: blueprint
+      title: The blueprint's own lease
+      only_if: lock.is_declared && size(lock.operations) > 0 && lock.operations.all(o, !o.designed)
+
     - id: log-position
       title: The log's order
       only_if: system.byzantine && (lock.is_declared || lock.acts)
@@ -51,6 +55,9 @@
       step: >-
         **Make {subject} a deterministic request that any member may submit,** keyed by its period or its task, so that the log applies
         it once. Accept it only after {system.liars + 1.0} members have signed that it is due.
+      edits:
+        - operations: lock.operations
+          replace: {operations: {"{each}": {holds: "~"}}}
       sources: [{cite: pbft99}]
 
     - id: unneeded
@@ -98,14 +105,14 @@
       gap:
         - if: size(lock.outside_calls) > 0
           say: A claim does not stop a paused runner of {subject} from calling {lock.outside_calls} late.
-        - if: lock.items.exists(i, i.group.replication in ['asynchronous-standby', 'recovery-region'])
+        - if: &lost_claim lock.items.exists(i, i.group.replication in ['asynchronous-standby', 'recovery-region'] || i.group.recovery == 'asynchronous')
           also: A failover can lose a claim of {subject}, so the run can repeat.
         - if: lock.items.exists(i, i.primary && (i.authority != 'leader' || i.beyond_one_leader))
           also: Each leader that gets writes from {subject} must store the highest claim number, and reject lower ones.
       failures:
         slow-node: A paused runner of {subject} loses its claim, and its commits are rejected.
       test: Start two runs of {subject} at once, and freeze the winner until its claim expires.
-      admits: [{mutual-exclusion: size(lock.outside_calls) > 0}]
+      admits: [{mutual-exclusion: size(lock.outside_calls) > 0}, {lock-store-forgets-grants: *lost_claim}]
       sources: [{cite: sre16}, {cite: klep16}]
 
     - id: lease
@@ -219,7 +226,7 @@
 - note: lease-timers
   question: election
   subject: lock
-  for: lock.is_leased
+  for: lock.is_leased || lock.election in ['claim', 'lease']
   rank: 55
   gap:
     - if: finite(lock.stated_lease) && lock.stated_lease != lock.ttl
@@ -230,7 +237,9 @@
       also: A failover of the lease's store can outlast the lease of {subject}, which stops the work until a new grant.
     - if: system.pause >= lock.ttl - lock.renewal
       also: A pause of {time(system.pause)} can cost a healthy holder of {subject} its lease.
-  admits: [lease-shorter-than-store-failover]
+    - if: &too_far lock.ttl < 10.0 * system.longest_trip && system.operations.exists(o, o.survive == 'region')
+      also: A lease of {time(lock.ttl)} is short for renewals across regions, so a healthy holder of {subject} can lose it.
+  admits: [{lease-shorter-than-store-failover: lock.outlasted_by_failover, lease-too-short-for-the-distance: *too_far}]
   sources: [{cite: gray89}]
 
 - note: takeover-too-fast

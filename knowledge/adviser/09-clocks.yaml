@@ -64,12 +64,13 @@
   options:
     - id: after-merge
       title: The order after the merge
-      only_if: operation.writes.exists(i, i.merges && i.clock != 'origin-sequence') || operation.offline && operation.ordering == 'total'
+      only_if: operation.writes.exists(i, i.merges && i.clock != 'origin-sequence' || i.authority == 'escrow') || operation.offline && operation.ordering == 'total'
       gives_up: [ordering]
       rank: 80
       conflict: >-
         **`ordering: {operation.ordering}` against local writes for {subject}.** Replicas agree on one order only after they have
         exchanged writes, so a late write can appear before ones already shown.
+      admits: [total-order-while-cut-off]
       sources: [{cite: hadz94}]
 
     - id: sender-sequence
@@ -89,6 +90,8 @@
           also: Compare numbers only within one sender's session. Between sessions, the leader's commit order decides.
         - if: operation.trigger == 'webhook'
           also: If the sender has none, fetch its current state instead, one fetch at a time for each key.
+      edits:
+        - set: {operations: {"{operation}": {ordering_by: sequence}}}
       sources: [{cite: lamport78}]
 
     - id: leader-sequence
@@ -105,12 +108,11 @@
             - operation.trigger == 'message' && operation.producers.exists(p, p.trigger == 'webhook') && operation.ordering != 'total'
             - operation.updates.all(w, w.kind in ['overwrite', 'transition', 'delete'])
           say: >-
-            **In {subject}, process one event at a time for each key,** and skip one whose sender's version is older than the last. A failing
-            event holds back that key, so alert on it.
+            **In {subject}, process one event at a time for each key,** and skip one whose sender's version is older than the last.
         - if: operation.trigger == 'message' && operation.ordering == 'total'
-          say: "**In {subject}, process one event at a time,** in the order of the source's commits. A failing event holds back all later ones, so alert on it."
+          say: "**In {subject}, process one event at a time,** in the order of the source's commits."
         - if: operation.trigger == 'message'
-          say: "**In {subject}, process one event at a time for each key,** in the order of the source's commits. A failing event holds back that key, so alert on it."
+          say: "**In {subject}, process one event at a time for each key,** in the order of the source's commits."
         - if: operation.rate >= system.row_rate || operation.writes.exists(i, i.group.across_regions)
           say: >-
             **In {subject}, use the position in the leader's log as the sequence number.** The leader numbers requests as they arrive, and
@@ -119,13 +121,22 @@
             **In {subject}, take a sequence number from a counter row that stays locked until the commit.** Neither timestamps nor a
             database sequence follow commit order.
       gap:
+        - if: operation.trigger == 'message'
+          say: "In {subject}, a failing event holds back {operation.ordering == 'total' ? 'all later ones' : 'its key'}, so alert on it."
         - if: operation.writes.exists(i, i.class == 'collaborative-document' || i.class == 'content' && i.type in ['log', 'sequence'])
-          say: An order alone does not merge concurrent edits in {subject}. They need operational transformation or a sequence CRDT.
-        - if: operation.ordering == 'total' && operation.writes.exists(i, i.beyond_one_leader || i.authority == 'home')
-          also: The total order of {subject} needs one sequencer for all partitions, which must commit in batches.
+          also: An order alone does not merge concurrent edits in {subject}. They need operational transformation or a sequence CRDT.
+        - if: &one_sequencer operation.ordering == 'total' && operation.writes.exists(i, i.beyond_one_leader || i.authority == 'home' || i.authority == 'disposable' && system.multi_region)
+          also: The total order of {subject} needs one sequencer for all partitions, which must commit in batches and which every writer must reach.
+        - if: &keyed_events operation.ordering == 'total' && size(operation.local_writes) == 0 && size(operation.writes) > 0
+          also: Consumers get the events of {subject} in order only for each key.
       failures:
         clock-drift: The order comes from the log, not from clocks.
-      admits: [failing-message-never-set-aside, failing-message-stops-all-others]
+      admits:
+        - failing-message-never-set-aside: &in_order operation.trigger == 'message'
+          failing-message-stops-all-others: *in_order
+          total-order-while-cut-off: *one_sequencer
+          ordering-not-met: *one_sequencer
+        - ordering-not-met: *keyed_events
       sources: [{cite: lamport78}]
 
 - note: snapshot-timestamps

@@ -130,9 +130,9 @@
 - subject: operation
   traits:
     claim:
-      means: How long a worker's claim on a task lasts without a renewal. It outlasts a failover of the store.
+      means: How long a worker's claim on a task lasts without a renewal. It outlasts a pause, and a failover of the store.
       type: number
-      is: max_of([15.0, timer(least([60.0, operation.deadline / 10.0]))])
+      is: max_of([15.0, 1.5 * system.pause + max_of(operation.calls.map(c, c.service.latency)), timer(least([60.0, operation.deadline / 10.0]))])
 
 - note: task-claim
   question: detection
@@ -154,6 +154,10 @@
     - if: operation.writes.exists(i, i.has_states)
       also: An expired claim may be taken over, even if the row's status says that it is in progress.
     - also: Commit the result only if the attempt number and the row's version are still current. Set aside a task that keeps failing.
+  gap:
+    - if: &delays operation.deadline <= 3.0 * operation.claim
+      say: After a worker dies, a task of {subject} waits up to {time(operation.claim)}, and can miss its deadline.
+  admits: [{deadline-missed: *delays}]
   failures:
     slow-node: A stalled worker of {subject} loses its claim, and its result is rejected.
   edits:
@@ -162,6 +166,15 @@
     - names: operation.consumed
       set: {operations: {"{operation}": {consumes: {"{each}": {visibility_timeout: "{notation(operation.claim)}", extends_deadline: "true"}}}}}
   sources: [{cite: gray89}, {cite: sqs-guide}]
+
+- note: other-failovers
+  question: detection
+  subject: operation
+  for:
+    - operation.recovery_time <= 5.0 && !operation.offline
+    - operation.items.exists(i, !i.group.fails_over) || size(operation.events) + size(operation.consumed) > 0
+  gap: A broker, an object store or a derived store usually needs seconds to fail over, which can exceed the RTO of {subject}.
+  admits: [recovery-time-not-met]
 
 - note: deadline-alert
   question: detection
@@ -191,16 +204,23 @@
         At {percent(call.service.availability)}, {call.service} is down for {time((1.0 - call.service.availability) * 2592000.0)} a month,
         so one outage can exceed the {time(call.operation.deadline)} deadline of {subject}. Escalate by the age of the oldest waiting
         record.
-  admits: [{more-available-than-its-callee: call.operation.background}]
+    - if: &below_target call.operation.background && call.service.availability < call.operation.availability
+      say: While {call.service} is down, {subject} must wait, whatever the availability target.
+  admits: [{more-available-than-its-callee: *below_target}]
   sources: [{cite: awsbacklog}]
 
 - note: dependency-below-target
   question: detection
   subject: call
-  for: call.purpose == 'read' && (call.too_slow || call.too_often_down) && !call.is_optional && !call.operation.has_fallback
+  for:
+    - (call.too_slow || call.too_often_down) && !call.is_optional
+    - >-
+      call.purpose == 'read' && !call.operation.has_fallback ||
+      call.purpose == 'command' && size(call.operation.writes) + size(call.operation.steps) == 0
   gives_up: [{latency: call.too_slow}, {availability: call.too_often_down}]
   rank: 80
   conflict: >-
     **{subject} against {call.service},** which is slower or less available than the target. Declare what happens without its response
     (`fallback`), or relax the target.
+  admits: [requirements-contradict, {gives-up-before-callee-answers: call.too_slow}]
   sources: [{cite: sre16}]

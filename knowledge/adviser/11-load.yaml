@@ -3,13 +3,15 @@
 - subject: item
   traits:
     hot_rate:
-      means: The writes per second to its busiest key.
+      means: The writes and the locking reads per second of its busiest key.
       type: number
-      is: "item.write_rate * (item.hottest_share > 0.0 ? item.hottest_share : item.count > 0.0 && !item.appended ? 1.0 / item.count : 0.0)"
+      is: "(item.write_rate + sum(item.readers.filter(o, size(o.writes) > 0 && item in o.state_reads && !(item in o.writes)).map(o, o.run_rate))) * (item.hottest_share > 0.0 ? item.hottest_share : item.count > 0.0 && !item.updates.all(w, w.appends || w.update == 'append') ? 1.0 / item.count : 0.0)"
     key_limit:
-      means: The updates per second that one row can take. Each holds its lock for a commit.
+      means: The updates per second that one row can take. Each holds its lock for a commit, which takes 150 ms at an unknown distance.
       type: number
-      is: "least([system.row_rate] + (item.group.across_regions && item.group.hop > 0.0 ? [1.0 / item.group.hop] : []))"
+      is: >-
+        !item.group.across_regions ? (item.group.fails_over ? system.row_rate / 2.0 : system.row_rate) :
+        least([system.row_rate / 2.0, 1.0 / (item.group.hop == 0.0 ? 0.15 : item.writers.exists(o, o.remote) ? system.longest_trip : item.group.hop)])
 
 - note: partitioning
   subject: item
@@ -41,17 +43,33 @@
       also: >-
         A unique constraint also holds only within one partition. If the unique value does not determine the partition, claim it first in a
         table that is partitioned by that value.
-  admits: [load-above-capacity, load-far-above-capacity, load-above-planning-figure]
+  admits: [load-above-capacity, load-far-above-capacity, load-above-planning-figure, node-bandwidth-exceeded]
   sources: [{cite: helland07}]
+
+- note: other-storage-load
+  subject: item
+  for:
+    any:
+      - item.authority == 'generated' && item.beyond_one_leader
+      - "!item.beyond_one_leader && item.authority != 'file' && item.bytes > system.leader_bytes"
+      - "!item.beyond_one_leader && item.authority == 'derived' && item.writers.exists(o, o.run_rate == 0.0) && sum(item.sources.map(s, s.write_rate)) >= system.leader_rate"
+  leaves: Sizing is needed for storing {subject}.
+  admits: [load-above-capacity, load-far-above-capacity, load-above-planning-figure]
+
+- note: understated-size
+  subject: item
+  for: item.is_understated
+  leaves: The rates and the retention of {subject} add up to more than twice the stated size.
+  admits: [understated-data-size]
 
 - note: hot-key
   subject: item
-  for: item.hot_rate > item.key_limit && item.authority != 'disposable'
+  for: item.hot_rate > item.key_limit
   figures: [hot_rate]
   rank: 74
   lead:
     - if: "!item.appended"
-      say: One key of {subject} takes {rate(item.hot_rate)} of writes, which is too much for one row.
+      say: One key of {subject} takes {rate(item.hot_rate)}, which is too much for one row.
   step:
     - say: "**One key of {subject} takes {rate(item.hot_rate)},** against a planning figure of {rate(item.key_limit)}."
     - if: item.bounded && !item.exclusive
@@ -60,7 +78,7 @@
       also: Add up increments before writing them, or spread them over several rows.
     - if: item.bounded && item.exclusive || !item.bounded && !item.counted
       also: Partitioning by that key does not help, so commit its writes in batches.
-  admits: [hot-key-overloaded, retries-overload-key]
+  admits: [hot-key-overloaded, hot-row-near-lock-limit, retries-overload-key, load-above-capacity, deadline-not-met, staleness-bound-not-met]
   sources: [{cite: escrow86}]
 
 - note: lock-throughput
@@ -71,13 +89,22 @@
     {sum(lock.operations.map(o, o.run_rate * o.duration))} holders at once.
   sources: [{cite: littles-law}]
 
+- subject: operation
+  traits:
+    fed_rate:
+      means: Its runs per second; for a consumer of events that nothing is stated to publish, the changes to its sources.
+      type: number
+      is: >-
+        operation.run_rate > 0.0 || operation.trigger != 'message' ? operation.run_rate :
+        sum(merged(operation.writes.map(i, i.sources)).map(s, s.write_rate))
+
 - subject: service
   traits:
     demand:
       means: The calls per second that it gets; on average if its quota is daily.
       type: number
       is: >-
-        service.quota == 0.0 ? 0.0 : sum(service.operations.map(o, o.run_rate * max_of([1.0, o.fan_out]) *
+        service.quota == 0.0 ? 0.0 : sum(service.operations.map(o, max_of([o.rate, o.run_rate]) * max_of([1.0, o.fan_out]) *
         (o.average_share > 0.0 && (service.has_daily_quota || o.background) ? o.average_share : 1.0)))
 
 - note: quota-pacing
@@ -86,20 +113,33 @@
   step: "**Pace all calls to {call.service} together,** retries included, at {rate(call.service.quota)}. A throttled call is not a rejection."
   sources: [{cite: rfc6585}]
 
+- note: quota-at-peak
+  subject: service
+  for:
+    - service.quota > 0.0 && service.demand <= service.quota * max_of([1.0, service.destinations])
+    - >-
+      sum(service.operations.map(o, max_of([o.rate, o.fed_rate, o.duration > 0.0 && o.fan_out > 1.0 ? 1.0 : 0.0]) * max_of([1.0, o.fan_out]))) > service.quota * max_of([1.0, service.destinations])
+  gap: At the peak, the calls to {subject} exceed its quota of {rate(service.quota)}, so they must wait, and can miss a deadline.
+  admits: [rate-limit-exceeded, deadline-missed, backlog-without-deadline]
+
 - note: quota-exceeded
   subject: service
-  for: service.demand > service.quota && service.destinations == 0.0
+  for: service.demand > service.quota * max_of([1.0, service.destinations])
   figures: [demand, quota]
   gives_up: [availability, deadline]
   rank: 87
   lead: The calls to {subject} exceed its quota.
   conflict: >-
-    **The quota of {subject}.** It allows {rate(service.quota)}, and gets {rate(service.demand)} from {service.operations}. Batch or reuse
+    **The quota of {subject}.** It allows {rate(service.quota * max_of([1.0, service.destinations]))}, and gets {rate(service.demand)} from {service.operations}. Batch or reuse
     calls, or get the quota raised. A queue absorbs only a short peak.
-  admits: [rate-limit-exceeded]
+  admits: [rate-limit-exceeded, cold-cache-overloads-service]
 
 - subject: operation
   traits:
+    run_time:
+      means: The time of one run, stated or from its callees' latencies.
+      type: number
+      is: "operation.duration > 0.0 ? operation.duration : sum(operation.calls.map(c, c.service.latency))"
     due_at_once:
       means: The items that fall due together, here or in a producer.
       type: number
@@ -121,9 +161,9 @@
 
 - note: overlapping-runs
   subject: operation
-  for: operation.trigger == 'schedule' && operation.period > 0.0 && operation.duration > operation.period
+  for: operation.period > 0.0 && operation.run_time > operation.period
   rank: 70
-  gap: A run of {subject} takes {time(operation.duration)}, so it cannot start every {time(operation.period)}. Split the work, or run it less often.
+  gap: A run of {subject} takes {time(operation.run_time)}, so it cannot start every {time(operation.period)}. Split the work, or run it less often.
   admits: [run-outlasts-its-time-limit]
 
 - note: run-against-deadline
@@ -135,6 +175,17 @@
 
 - subject: operation
   traits:
+    serial_share:
+      means: The largest share of its events that one worker must process in order.
+      type: number
+      is: "operation.ordering == 'total' ? 1.0 : max_of(merged([operation.writes] + operation.producers.map(p, p.writes)).map(i, i.hottest_share))"
+    message_rate:
+      means: The events and the queued calls that it sends per second.
+      type: number
+      is: >-
+        operation.rate * max_of([1.0, operation.fan_out]) * double(size(operation.events) +
+        size(operation.calls.filter(c, c.purpose in ['delivery', 'command'])) + (operation.responds_early ? 1 : 0) + size(operation.other_writes) +
+        (size(operation.events) == 0 && system.items.exists(i, i.sources.exists(s, s in operation.writes) && i.writers.exists(o, o.trigger == 'message')) ? 1 : 0))
     read_rate:
       means: The rows that it reads per second.
       type: number
@@ -146,6 +197,24 @@
   figures: [read_rate]
   leaves: Sizing is needed for {subject} ({rate(operation.read_rate)} of rows read).
   admits: [load-above-capacity, load-far-above-capacity, load-above-planning-figure]
+
+- note: search-load
+  subject: operation
+  for: operation.searches
+  leaves: The search in {subject} needs an index, and its sizing.
+  admits: [load-above-capacity, load-far-above-capacity, load-above-planning-figure]
+
+- note: ordered-load
+  subject: operation
+  for:
+    - operation.trigger == 'message'
+    - operation.fed_rate * operation.run_time * operation.serial_share > 1.0
+  gives_up: [deadline]
+  rank: 80
+  conflict: >-
+    **Order against load in {subject}.** {rate(operation.fed_rate * operation.serial_share)} of events must be processed one at a time, and
+    each takes {time(operation.run_time)}, so the backlog grows. Use a finer key, or process them in batches.
+  admits: [consumer-falls-behind]
 
 - note: fan-out-load
   subject: operation
@@ -169,8 +238,8 @@
 
 - note: event-load
   subject: operation
-  for: (size(operation.events) > 0 || operation.calls.exists(c, c.purpose in ['delivery', 'command'])) && operation.rate >= system.leader_rate
-  leaves: The messages of {subject} ({rate(operation.rate)}) need a partitioned log.
+  for: operation.message_rate > 0.0 && sum(system.operations.map(o, o.message_rate)) >= system.leader_rate
+  leaves: The messages of {subject} need a partitioned log, for {rate(sum(system.operations.map(o, o.message_rate)))} in all.
   admits: [load-above-capacity, load-far-above-capacity, load-above-planning-figure]
 
 - note: push-load
@@ -187,6 +256,7 @@
         Finishing {operation.due_at_once} items of {subject} in {time(operation.deadline)} takes
         {rate(operation.due_at_once / operation.deadline)}.
     - say: Sizing is needed for bursts of {operation.due_at_once} in {subject}.
+  admits: [backlog-without-deadline, deadline-missed]
 
 - note: worker-load
   subject: operation

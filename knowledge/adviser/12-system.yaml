@@ -62,12 +62,12 @@
     - if: "!system.items.exists(i, i.merges || i.at_edge || i.shared || i.class in ['content', 'collaborative-document'] && i.type in ['log', 'sequence'])"
       also: No CRDT is needed, because no concurrent writes are merged.
   leaves:
-    - say: This analysis estimates no latency, availability or price, and leaves products, backups, storage layout, caching and domain algorithms to you.
+    - say: This analysis estimates no latency, availability or price, and leaves products, storage layout, caching and domain algorithms to you.
     - if: system.stated_bytes > system.leader_bytes && !system.items.exists(i, i.beyond_one_leader || i.large)
       also: The stated {volume(system.stated_bytes)} exceed one leader; give each item's `size` to see which to partition.
   admits:
     [availability-slo-missed, estimate-below-the-target, latency-slo-missed, slower-than-the-target,
-     budget-exceeded, restore-never-tested]
+     fan-out-amplifies-tail-latency, budget-exceeded, required-product-missing]
 
 # An option of rank 0 about the system answers a failure only if no decision does.
 - note: general-failures
@@ -101,7 +101,6 @@
     slice at a time, pause writes, drain the feed and switch the writer. Replicate back for a rollback, and never write both from the
     application. Data that the old system's users still change stays there, and the new one only copies it.
   test: Rehearse the switch and its rollback on one slice.
-  admits: [legacy-without-stated-path]
   sources: [{cite: fowler04}]
 
 - note: system-of-record

@@ -1,47 +1,94 @@
 # The edits that write each operation's protocol: its events, its steps and its lock.
 
+- subject: call
+  traits:
+    needs_step:
+      means: Only a step can say how it is made, or that it only reads although other calls to the service do not.
+      is: >-
+        call.outcome in ['look-up', 'reconcile'] || call.purpose == 'command' ||
+        call.purpose == 'read' && call.has_effect != 'no' && (call.has_effect == 'yes' || call.shares_callee)
+
 - subject: operation
   traits:
     sent_later:
-      means: The calls that a worker makes from a record that it commits.
+      means: The deliveries and the commands that a worker makes from a record that it commits.
       type: calls
       is: >-
-        operation.lists_steps || size(operation.own_writes) == 0 ? [] :
-        operation.calls.filter(c, c.purpose == 'delivery' && !c.precedes_writes || c.purpose == 'command' && !c.pushes_state ||
-        operation.responds_early && c in operation.steps)
+        operation.lists_steps ? [] : operation.calls.filter(c,
+        (c.purpose == 'delivery' && !c.precedes_writes || c.purpose == 'command' && !c.pushes_state) &&
+        (operation.writes.exists(i, i.primary) || !operation.background && (c.purpose == 'delivery' || size(operation.steps) + size(operation.writes) > 0)))
+    delegated_writes:
+      means: The items that their owners write for it.
+      type: items
+      is: "operation.runs_at_edge ? [] : operation.writes.filter(i, !(i in operation.local_writes))"
+    queued_steps:
+      means: The steps that a worker runs after it has responded.
+      type: calls
+      is: "operation.responds_early && !operation.lists_steps && operation.transaction in ['intent', 'saga'] ? operation.steps : []"
+    direct_calls:
+      means: The calls that it makes itself.
+      type: calls
+      is: operation.calls.filter(c, !(c in operation.sent_later) && !(c in operation.queued_steps))
     missed_events:
       means: The events from which data is derived that depends on its writes.
       type: names
       is: >-
         merged(merged(system.items.filter(i, i.authority == 'derived' && i.sources.exists(s, s in operation.writes)).map(i, i.writers)).map(o, o.consumed))
     awaited:
-      means: The steps that it calls itself.
+      means: The steps of a saga or a recorded intent that it calls itself.
       type: calls
-      is: operation.steps.filter(c, !(c in operation.sent_later))
-    sent_first:
-      means: The deliveries whose result its writes record.
-      type: calls
-      is: operation.calls.filter(c, c.purpose == 'delivery' && !(c in operation.sent_later))
+      is: "operation.transaction in ['intent', 'saga'] && size(operation.queued_steps) == 0 ? operation.steps : []"
     files:
       means: The files that it writes.
       type: items
       is: operation.local_writes.filter(i, i.authority == 'file')
-    confirmed:
-      means: The items that its last step writes.
+    deleted_files:
+      means: Those that it deletes.
       type: items
-      is: >-
-        operation.local_writes.filter(i, !(i in operation.files) && !(i in operation.other_writes) &&
-        !(i in operation.reserved && size(operation.awaited) > 0))
+      is: operation.updates.filter(w, w.kind == 'delete' && w.item in operation.files).map(w, w.item)
+    held:
+      means: The items that it writes before those steps.
+      type: items
+      is: "size(operation.awaited) > 0 ? operation.pending.filter(i, !(i in operation.other_writes)) : []"
+    confirmed:
+      means: The items that its last commit writes.
+      type: items
+      is: operation.writes.filter(i, !(i in operation.delegated_writes + operation.files + operation.other_writes + operation.held))
+    keyed_rows:
+      means: The items with a status that it polls or changes, whose row identifies its work.
+      type: items
+      is: merged([operation.advanced, operation.polled, operation.held.filter(i, i.has_states), operation.state_reads])
+    is_recorded:
+      means: It records its progress, so that a worker can resume it.
+      is: size(operation.awaited) > 0 || size(operation.waits_for) > 0 && size(operation.files) > 0 || operation.direct_calls.exists(c, c.outcome in ['look-up', 'reconcile'])
     has_steps:
       means: Its protocol has several commits or calls, whose order the spec leaves open.
       is:
         - operation.designed && !operation.lists_steps
-        - size(operation.awaited) > 0 && operation.transaction in ['intent', 'saga'] || size(operation.files) > 0 && size(operation.own_writes) > 0
+        - size(operation.waits_for) > 0 || size(operation.files) > 0 && size(operation.own_writes) > 0 || operation.direct_calls.exists(c, c.needs_step)
+
+- subject: call
+  traits:
+    is_last:
+      means: No step that can be rejected follows it.
+      is: size(call.operation.steps) > 0 && call == call.operation.steps[size(call.operation.steps) - 1]
+    undo:
+      means: The name of its compensation, if it needs one and can have one.
+      type: word
+      is: "call in call.operation.steps && call.operation.transaction == 'saga' && !call.is_last && call.service.reversible != 'no' ? 'undo' : ''"
+    on_timeout:
+      means: What follows an unknown outcome.
+      type: word
+      is: "call.outcome == 'look-up' ? 'reconcile' : call.outcome == 'reconcile' ? 'escalate' : call.purpose in ['read', 'command'] ? '' : 'retry'"
+    key:
+      means: The ID under which it is recorded, if the callee can recognize one.
+      type: word
+      is: "call.purpose == 'participant' || call.outcome in ['same-key', 'look-up'] ? 'request-id' : ''"
 
 - note: broker
   subject: system
   for: >-
-    size(system.queue_tables) == 0 && system.operations.exists(o, size(o.events) + size(o.consumed) + size(o.sent_later) + size(o.other_writes) > 0)
+    size(system.queue_tables) == 0 && system.operations.exists(o, size(o.events) + size(o.consumed) + size(o.sent_later) + size(o.queued_steps) + size(o.other_writes) > 0)
   step:
     - if: system.regional
       say: "**Replicate the event broker across regions too,** or an event that it has acknowledged is lost with a region."
@@ -55,13 +102,16 @@
 - note: events
   subject: operation
   for: size(operation.events) + size(operation.consumed) > 0
+  step:
+    - if: operation.designed && size(operation.consumed) > 0 && operation.order != 'leader-sequence'
+      say: "**Give {subject} a dead-letter queue.**"
   edits:
     - names: operation.events
       set: {operations: {"{operation}": {publishes: {"{each}": {to: &broker "+{size(system.queue_tables) == 0 ? dyn('events') : dyn(system.queue_tables[0])}{size(system.queue_tables) == 0 ? '' : '-db'}", key: entity-id}}}}}
     - names: operation.consumed
       set: {operations: {"{operation}": {consumes: {"{each}": {from: *broker, ordering: "{operation.ordering == 'total' ? 'total' : 'per-key'}", ack: after-processing}}}}}
     - names: operation.consumed
-      set: {operations: {"{operation}": {consumes: {"{each}": {dead_letter: "{operation.order == 'none' ? 'true' : 'false'}"}}}}}
+      set: {operations: {"{operation}": {consumes: {"{each}": {dead_letter: "{operation.order == 'leader-sequence' ? 'false' : 'true'}"}}}}}
 
 - note: change-feed
   subject: operation
@@ -70,54 +120,101 @@
     - names: operation.missed_events
       set: {operations: {"{operation}": {publishes: {"{each}": {to: *broker, via: cdc, key: entity-id}}}}}
 
+- note: sender-operation
+  subject: operation
+  for: size(operation.sent_later) + size(operation.queued_steps) > 0
+  edits:
+    - replace: {operations: {"{operation}": {calls: "~"}}}
+    - set: {operations: {"{operation}": {calls: "{operation.direct_calls}"}}}
+    - calls: operation.sent_later
+      set:
+        operations:
+          "{operation}": {publishes: {"+{operation}-to-{each}": {to: *broker, via: &by_outbox "{operation.writes.exists(i, i.primary) ? 'outbox' : size(operation.files) > 0 ? 'cdc' : ''}", key: entity-id}}}
+          "+send-{operation}-to-{each}":
+            consumes: {"+{operation}-to-{each}": {from: *broker, ack: after-processing, dead_letter: "true"}}
+            calls: ["{each}"]
+            idempotency_key: "{each.outcome in ['same-key', 'look-up', 'reconcile'] ? 'message-id' : ''}"
+            progress: "{each.outcome in ['look-up', 'reconcile'] ? 'durable' : ''}"
+            tolerates: &tolerated "{'duplicate' in operation.tolerates ? ['duplicate'] : []}"
+    - calls: operation.sent_later.filter(c, c.needs_step)
+      set:
+        operations:
+          "+send-{operation}-to-{each}":
+            steps:
+              - &call_step
+                do: call-{each}
+                calls: ["{each}"]
+                undo: "{each.undo}"
+                retriable: "{each.purpose == 'read' || each in operation.steps && each.position != 5.0 ? '' : 'true'}"
+                idempotent: "{each.purpose == 'command' ? 'true' : ''}"
+                lookup: "{each.purpose == 'read' && each.needs_step ? 'true' : ''}"
+                idempotency_key:
+                  name: "{each.key}"
+                  per: "{each.key != '' && size(operation.keyed_rows) > 0 && each in operation.direct_calls ? dyn(operation.keyed_rows[0]) : dyn('')}"
+                on_timeout: "{each.on_timeout}"
+    - if: size(operation.queued_steps) > 0
+      set:
+        operations:
+          "{operation}": {publishes: {"+{operation}-accepted": {to: *broker, via: *by_outbox, key: entity-id}}}
+          "+run-{operation}":
+            consumes: {"+{operation}-accepted": {from: *broker, ack: after-processing, dead_letter: "true"}}
+            idempotency_key: message-id
+            tolerates: *tolerated
+            progress: durable
+            coordinated_by: saga-orchestration
+    - calls: operation.queued_steps
+      add: {operations: {"+run-{operation}": {steps: [*call_step]}}}
+
 - note: owner-operation
   subject: call
-  for: call.purpose == 'participant' && call.items.exists(i, i in call.operation.writes)
+  for: call.purpose == 'participant' && call.items.exists(i, i in call.operation.delegated_writes)
   edits:
     - set:
         operations:
-          "{call.operation}": {invokes: {"+{call.operation}-at-{call.service}": "1"}}
-          "+{call.operation}-at-{call.service}": {service: "{call.service}", idempotency_key: request-id}
-    - items: call.items
+          "+{call.operation}-at-{call.service}":
+            service: "{call.service}"
+            idempotency_key: request-id
+            isolation: "{call.operation.serializable ? call.operation.model : call.items.exists(i, i.serialized) ? 'serializable' : ''}"
+            ordering_by: "{call.items.exists(i, i.readers.exists(o, o.consistency == 'causal')) ? 'vector' : ''}"
+    - if: call in call.operation.direct_calls
+      replace: {operations: {"{call.operation}": {calls: "{call.operation.direct_calls}", invokes: {"+{call.operation}-at-{call.service}": "1"}}}}
+    - if: call in call.operation.queued_steps
+      set: {operations: {"+run-{call.operation}": {invokes: {"+{call.operation}-at-{call.service}": "1"}}}}
+    - items: &owned call.items.filter(i, i in call.operation.delegated_writes)
       move:
         from: [operations, "{call.operation}", writes, "{each}"]
         to: [operations, "+{call.operation}-at-{call.service}", writes, "{each}"]
-    - items: call.items
+    - items: *owned
       move:
         from: [operations, "{call.operation}", reads, "{each}"]
         to: [operations, "+{call.operation}-at-{call.service}", reads, "{each}"]
-    - replace: {operations: {"{call.operation}": {calls: "{call.operation.calls}"}}}
-    - if: size(call.operation.own_writes) == 0 && call == call.operation.steps[size(call.operation.steps) - 1]
-      move: {from: [operations, "{call.operation}", publishes], to: [operations, "+{call.operation}-at-{call.service}", publishes]}
+    - names: "size(call.operation.own_writes) == 0 && call.is_last ? merged([call.operation.events, call.operation.missed_events]) : []"
+      move: {from: [operations, "{call.operation}", publishes, "{each}"], to: [operations, "+{call.operation}-at-{call.service}", publishes, "{each}"]}
+    - calls: "size(call.operation.own_writes) == 0 && call.is_last ? call.operation.sent_later : []"
+      move:
+        from: [operations, "{call.operation}", publishes, "+{call.operation}-to-{each}"]
+        to: [operations, "+{call.operation}-at-{call.service}", publishes, "+{call.operation}-to-{each}"]
+
+- note: owner-progress
+  subject: call
+  for: size(merged([call.items.filter(i, i in call.operation.delegated_writes).map(i, i.group)])) > 1
+  step: "**In {subject}, have {call.service} record its progress,** because it commits to several stores."
+  edits:
+    - set: {operations: {"+{call.operation}-at-{call.service}": {progress: durable}}}
+
+- note: remote-queue
+  subject: operation
+  for:
+    - operation.offline || operation.continues && operation.partition != 'refuse' && size(operation.entries) > 1
+    - size(operation.sent_later + operation.queued_steps) + size(operation.events) > 0 && !operation.writes.exists(i, i.primary)
+  gap: In a partition, {subject} cannot reach a remote broker. Queue its messages locally.
+  admits: [unavailable-in-a-partition]
 
 - note: participant-key
   subject: call
   for: call.purpose == 'participant'
   edits:
     - set: {services: {"{call.service}": {idempotency_keys: "true"}}}
-
-- note: sender-operation
-  subject: operation
-  for: size(operation.sent_later) > 0
-  edits:
-    - replace: {operations: {"{operation}": {calls: "~"}}}
-    - set: {operations: {"{operation}": {calls: "{operation.calls.filter(c, !(c in operation.sent_later))}"}}}
-    - calls: operation.sent_later
-      set:
-        operations:
-          "{operation}": {publishes: {"+{operation}-to-{each}": {to: *broker, via: outbox, key: entity-id}}}
-          "+send-{operation}-to-{each}":
-            consumes: {"+{operation}-to-{each}": {from: *broker, ack: after-processing, dead_letter: "true"}}
-            calls: ["{each}"]
-            idempotency_key: "{each.outcome in ['none', 'same-key'] ? 'message-id' : ''}"
-    - calls: operation.sent_later
-      if: each.outcome in ['look-up', 'reconcile']
-      set:
-        operations:
-          "+send-{operation}-to-{each}":
-            progress: durable
-            idempotency_key: message-id
-            steps: [{do: "call-{each}", calls: ["{each}"], on_timeout: "{each.outcome == 'look-up' ? 'reconcile' : 'escalate'}"}]
 
 - note: second-commit
   subject: operation
@@ -127,8 +224,10 @@
         operations:
           "{operation}": {publishes: {"+{operation}-committed": {to: *broker, via: outbox, key: entity-id}}}
           "+finish-{operation}":
-            consumes: {"+{operation}-committed": {from: *broker, ordering: per-key, ack: after-processing, dead_letter: "{operation.order == 'none' ? 'true' : 'false'}"}}
+            consumes: {"+{operation}-committed": {from: *broker, ordering: per-key, ack: after-processing, dead_letter: "true"}}
             idempotency_key: record-id
+            isolation: "{operation.other_writes.exists(i, i.serialized) ? 'serializable' : ''}"
+            ordering_by: "{operation.other_writes.exists(i, i.readers.exists(o, o.consistency == 'causal')) ? 'vector' : ''}"
     - items: operation.other_writes
       move: {from: [operations, "{operation}", writes, "{each}"], to: [operations, "+finish-{operation}", writes, "{each}"]}
     - items: operation.other_writes
@@ -138,38 +237,72 @@
   subject: operation
   for: operation.has_steps
   edits:
-    - if: size(operation.files) > 0
-      add: {operations: {"{operation}": {steps: [{do: store-files, writes: "{operation.files}", idempotent: "true", undo: delete-files}]}}}
-    - if: size(operation.awaited) > 0
-      set: {operations: {"{operation}": {progress: durable, coordinated_by: saga-orchestration}}}
-    - if: size(operation.awaited) > 0 && size(operation.reserved) > 0
-      add: {operations: {"{operation}": {steps: [{do: reserve, reads: "{operation.reserved.filter(i, i in operation.reads)}", writes: "{operation.reserved}", undo: release}]}}}
-    - calls: operation.sent_first + operation.awaited
+    - calls: operation.direct_calls.filter(c, c.purpose == 'read') + operation.waits_for.filter(c, c.purpose == 'delivery')
+      add: {operations: {"{operation}": {steps: [*call_step]}}}
+    - if: size(operation.files) > size(operation.deleted_files)
       add:
         operations:
           "{operation}":
             steps:
-              - do: call-{each}
-                calls: ["{each}"]
-                undo: "{each in operation.sent_first || each == operation.awaited[size(operation.awaited) - 1] || each.service.reversible == 'no' ? '' : 'undo'}"
-                retriable: "{each.position == 5.0 || each in operation.sent_first ? 'true' : ''}"
-                idempotency_key: "{each.outcome in ['none', 'same-key'] ? 'request-id' : ''}"
-                on_timeout: "{each.outcome == 'look-up' ? 'reconcile' : each.outcome == 'reconcile' ? 'escalate' : 'retry'}"
+              - do: store-files
+                writes: "{operation.files.filter(i, !(i in operation.deleted_files))}"
+                idempotent: "true"
+                undo: "{size(operation.awaited) > 0 ? 'delete-files' : ''}"
+    - if: size(operation.held) > 0
+      add: {operations: {"{operation}": {steps: [{do: reserve, reads: "{operation.held.filter(i, i in operation.reads)}", writes: "{operation.held}", undo: release}]}}}
+    - calls: operation.steps.filter(c, c in operation.direct_calls)
+      add: {operations: {"{operation}": {steps: [*call_step]}}}
     - if: size(operation.confirmed) > 0
       add:
         operations:
           "{operation}":
             steps:
-              - do: confirm
+              - do: "{size(operation.waits_for) > 0 ? 'confirm' : 'commit'}"
                 reads: "{operation.confirmed.filter(i, i in operation.reads)}"
                 writes: "{operation.confirmed}"
-                retriable: "true"
+                retriable: "{size(operation.waits_for) > 0 ? 'true' : ''}"
+    - if: size(operation.deleted_files) > 0
+      add: {operations: {"{operation}": {steps: [{do: delete-files, writes: "{operation.deleted_files}", idempotent: "true"}]}}}
+    - calls: operation.direct_calls.filter(c, c.purpose in ['delivery', 'command'] && !(c in operation.waits_for))
+      add: {operations: {"{operation}": {steps: [*call_step]}}}
+
+- note: declared-step
+  subject: call
+  for: call.operation.designed && size(call.steps) > 0 && (call.needs_step || call in call.operation.steps)
+  edits:
+    - names: call.steps
+      set:
+        operations:
+          "{call.operation}":
+            steps:
+              - do: "{each}"
+                undo: "{call.undo}"
+                idempotent: "{call.purpose == 'command' ? 'true' : ''}"
+                lookup: "{call.purpose == 'read' ? 'true' : ''}"
+                on_timeout: "{call.on_timeout}"
+
+- note: progress
+  subject: operation
+  for: operation.designed && operation.is_recorded
+  edits:
+    - set: {operations: {"{operation}": {progress: durable, idempotency_key: request-id}}}
+    - if: size(operation.awaited) > 0
+      set: {operations: {"{operation}": {coordinated_by: saga-orchestration}}}
+    - if: size(operation.idempotency_keys) == 0 && (size(operation.advanced + operation.polled) > 0 || size(operation.awaited) > 1 && size(operation.keyed_rows) > 0)
+      replace: {operations: {"{operation}": {idempotency_key: {name: row-id, per: "{operation.keyed_rows[0]}"}}}}
+    - names: operation.early_commits
+      set: {operations: {"{operation}": {steps: [{do: "{each}", undo: release}]}}}
 
 - note: two-phase-steps
   subject: operation
   for: operation.transaction == 'two-phase-commit'
+  step:
+    - if: operation.own_writes.exists(i, i.has_states)
+      say: "**In {subject}, key the transaction by the row of {operation.own_writes.filter(i, i.has_states)[0]},** so that two runs for one row commit once."
   edits:
     - set: {operations: {"{operation}": {coordinated_by: 2pc, progress: durable}}}
+    - if: size(operation.idempotency_keys) == 0 && operation.own_writes.exists(i, i.has_states)
+      replace: {operations: {"{operation}": {idempotency_key: {name: row-id, per: "{operation.own_writes.filter(i, i.has_states)[0]}"}}}}
 
 - subject: lock
   traits:
@@ -209,3 +342,20 @@
       move: {from: [coordination, "+{lock}-lease"], to: [coordination, "{lock}"]}
     - operations: lock.operations
       set: {operations: {"{each}": {holds: "+{lock}-lease"}}}
+
+# This comes last, so that the copy has the whole protocol.
+- note: edge-service
+  subject: operation
+  for: operation.runs_at_edge
+  edits:
+    - if: &also_online size(operation.edges) < size(operation.clients)
+      copy: {from: [operations, "{operation}"], to: [operations, "+{operation}-online"]}
+    - if: *also_online
+      replace:
+        operations:
+          "{operation}": {from: "{operation.edges}"}
+          "+{operation}-online": {from: "{operation.clients.filter(r, !(r in operation.edges))}"}
+    - services: &elsewhere operation.services.filter(s, size(s.regions) == 0 || s.regions.exists(r, !(r in operation.edges)) || !operation.edges.all(r, r in s.regions))
+      set: {services: {"+{each}-at-{operation.edges[0]}": {runs_in: "{operation.edges}"}}}
+    - services: *elsewhere
+      replace: {operations: {"{operation}": {service: "+{each}-at-{operation.edges[0]}"}}}

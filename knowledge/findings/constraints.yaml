@@ -45,7 +45,7 @@
   threatens: [residency]
   let:
     allowed: system.constraints.residency
-    abroad: store.all_regions.filter(r, !(r in allowed) && !topology.regions.exists(g, g.name == r && known(g.kind) && g.kind != 'clients'))
+    abroad: store.data_regions.filter(r, !(r in allowed) && !topology.regions.exists(g, g.name == r && known(g.kind) && g.kind != 'clients'))
   when: size(allowed) > 0 && size(abroad) > 0
   message: "{store.name} has replicas in {names(abroad)}, but its data must stay in {names(allowed)}."
   why: >-
@@ -69,7 +69,16 @@
       - topology: {regions: {frankfurt: {zones: [a]}, virginia: {zones: [a]}}}
         constraints: {residency: [frankfurt]}
         stores: {jobs: {product: sqs, per: region, replicas: [frankfurt, virginia]}}
+      - topology: &three {regions: {frankfurt: {}, dublin: {}, virginia: {}}}
+        constraints: {residency: [frankfurt, dublin]}
+        stores: {db: {product: sql, replication: raft, replicas: [frankfurt, dublin, {place: virginia, role: learner}]}}
+      - topology: *three
+        constraints: {residency: [frankfurt, dublin]}
+        stores: {db: {product: spanner, replicas: [frankfurt, dublin, {place: virginia, role: witness}]}}
     allowed:
+      - topology: *three
+        constraints: {residency: [frankfurt, dublin]}
+        stores: {db: {product: sql, replication: raft, replicas: [frankfurt, dublin, {place: virginia, role: witness}]}}
       - topology: {regions: {frankfurt: {zones: [a, b]}, virginia: {zones: [a]}}}
         constraints: {residency: [frankfurt]}
         stores: {db: {product: postgresql, replicas: [frankfurt/a, frankfurt/b]}}

@@ -108,6 +108,10 @@ package enum StoreFacts {
       "The regions of all its replicas, also if each region has a separate store."
     ) { .texts($0.node.allRegions) },
     .init(
+      "data_regions", .list(.string),
+      "The same, without the regions that have only witnesses if the store names no product."
+    ) { .texts($0.node.dataRegions) },
+    .init(
       "two_zone_regions", .list(.string),
       "The regions that have exactly two zones and at least two of its nodes."
     ) { .texts($0.node.twoZoneRegions(in: $0.graph.description)) },

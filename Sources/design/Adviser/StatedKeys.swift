@@ -39,12 +39,14 @@ enum StatedKeys {
     return found
   }
 
-  /// The paths of all stated values.
-  static func paths(in spec: SystemDescription) -> [[String]] {
-    func paths(_ value: FieldValue, _ path: [String]) -> [[String]] {
-      [path] + children(of: value).flatMap { key, _, child in paths(child, path + [key]) }
+  /// The paths of all stated values, each also with `*` for its names and positions.
+  static func paths(in spec: SystemDescription) -> [(path: [String], pattern: [String])] {
+    func paths(_ value: FieldValue, _ path: [String], _ pattern: [String]) -> [([String], [String])]
+    {
+      [(path, pattern)]
+        + children(of: value).flatMap { paths($2, path + [$0], pattern + [$1]) }
     }
-    return paths(spec.reflected, [])
+    return paths(spec.reflected, [], [])
   }
 
   private static func children(of value: FieldValue) -> [(String, part: String, FieldValue)] {

@@ -25,6 +25,12 @@ struct AdviceCases {
     uses: {rooms: {blueprint: booking, inventory: time, rate: 1/s, cancel_before: 24h}}
     """)
 
+  private static let controller = spec(
+    """
+    services: {gateway: {external: true}}
+    uses: {controller: {blueprint: leader, takeover: 1m, rate: 2/s, acts_on: gateway, checks_tokens: true}}
+    """)
+
   private static let highScores = spec(
     regions: threeRegions,
     """
@@ -60,9 +66,74 @@ struct AdviceCases {
       changed: {called_by: [crm], writes: [contacts]}
     """)
 
+  private static let refunds = spec(
+    """
+    services: {bank: {external: true, idempotency_keys: true}}
+    data:
+      refunds: {class: money, states: [due, sent, settled], transient: [due, sent]}
+      receipts: {belongs_to: {data: refunds}}
+    operations:
+      request: {writes: {refunds: {update: insert}, receipts: {update: insert}}}
+      send: {every: 1m, polls: {data: refunds, state: due}, calls: [bank], writes: {refunds: {to: sent}}}
+      settled: {called_by: [bank], writes: {refunds: {from: sent, to: settled}}}
+      find: {rate: 2k/s, batch: {size: 100}, reads: {receipts: {query: text, rows: 100}}}
+      confirm: {every: 1h, polls: {data: refunds, state: settled}, writes: [receipts]}
+    """)
+
+  private static let trip = spec(
+    """
+    services: {mail: {external: true}, hotel: {external: true}, ads: {external: true}}
+    data: {trips: {class: order}, rooms: {class: inventory}}
+    operations:
+      book:
+        steps:
+          - {do: hold, writes: {rooms: {update: decrement}}}
+          - {do: invite, calls: mail, undo: withdraw}
+          - {do: stay, calls: hotel}
+          - {do: track, calls: ads, on_error: ignore}
+          - {do: confirm, writes: [trips]}
+    """)
+
+  private static let transfers = spec(
+    """
+    services: {app: {}, books: {}}
+    data: {left: {class: money}, right: {class: money}, totals: {class: counter}, notes: {}}
+    operations:
+      give: {reads: [left, right], writes: [left, right], guard: row-lock}
+      take:
+        {reads: [right, left], writes: [right, left], publishes: [Taken], requirements: {ordering: per-key}}
+      count: {consumes: [Taken], commutative: true, writes: [totals]}
+      remark: {service: app, calls: [books], invokes: {note: 1}}
+      note: {service: books, writes: [notes]}
+      list: {service: books, reads: [notes]}
+    """)
+
+  private static let consortium = """
+    dsdesign: 1
+    system: {name: Case, scale: {peak_rate: 50/s}}
+    requirements: {byzantine: true}
+    topology: {regions: {a: {}, b: {}, c: {}, d: {}}, shared_fate: [{places: [a, b]}]}
+    data: {deeds: {resident: true, written_in: [a, b]}}
+    operations: {record: {writes: [deeds]}}
+
+    """
+
+  private static let ship = spec(
+    regions: "us: {zones: [a, b, c]}, ship: {kind: site}",
+    """
+    services: {desk: {runs_in: [us/a]}}
+    data: {guests: {type: map}}
+    uses:
+      cabins:
+        {blueprint: booking, inventory: time, rate: 1/s, cancel_before: 24h, service: desk, requirements: {survive: zone}}
+    operations:
+      edit: {from: [us, ship], writes: [guests], requirements: {on_partition: continue}}
+    """)
+
   /// Shapes that the generator produces too rarely, or never.
   static let rareShapes = [
-    identifiers, booking, highScores, survey, inspections, contacts,
+    identifiers, booking, highScores, survey, inspections, contacts, refunds, trip, transfers,
+    consortium, ship, controller,
     spec("operations: {idle: {}}"),
   ]
 

@@ -1,17 +1,20 @@
 import Analysis
 import Blueprints
+import Design
 import Diagnostics
 import EmbeddedFiles
+import Foundation
 import GeneratedSpecs
 import Knowledge
+import Parallel
 import SystemGraph
 import SystemModel
 import TestScale
 import Testing
+import YAMLDocument
 
 @testable import Adviser
 
-import struct Adviser.Advice
 import struct Adviser.Decision
 
 let builtInFiles = EmbeddedFiles.below("knowledge").map {
@@ -19,15 +22,19 @@ let builtInFiles = EmbeddedFiles.below("knowledge").map {
     path: $0.path, file: SourceFile(name: $0.path, text: $0.text), compact: $0.compact)
 }
 
-/// The tables, parsed from their text so that every expression is checked.
-let builtInTables = SharedFixture {
-  try Tables(builtInFiles.map { KnowledgeSource(path: $0.path, file: $0.file) })
+func knowledge(from files: [KnowledgeSource]) -> KnowledgeBase {
+  let schema = FactTypes.schema.adding(definitionsOf: files)
+  return KnowledgeBase.load([KnowledgeFiles(files, schema: schema)]).0
 }
 
-let builtInKnowledge = SharedFixture {
-  let schema = FactTypes.schema.adding(definitionsOf: builtInFiles)
-  return KnowledgeBase.load([KnowledgeFiles(builtInFiles, schema: schema)]).0
-}
+let builtInKnowledge = SharedFixture { knowledge(from: builtInFiles) }
+
+/// The adviser's files without their compact form, so that every expression is checked.
+let tableFiles = builtInFiles.filter {
+  $0.path.hasPrefix("knowledge/adviser/")
+}.map { KnowledgeSource(path: $0.path, file: $0.file) }
+
+let builtInTables = SharedFixture { try Tables(knowledge(from: tableFiles)) }
 
 private let blueprints = BlueprintCatalog(
   builtIn: builtInFiles.compactMap { source in source.blueprintPath.map { ($0, source.file) } },
@@ -36,7 +43,7 @@ private let blueprints = BlueprintCatalog(
 /// A spec, and the advice on it.
 struct Advised: Sendable, CustomStringConvertible {
   let text: String
-  let advice: Advice
+  let advice: SystemAdvice
 
   init(_ text: String, by tables: Tables? = nil) throws {
     let file = SourceFile(name: "spec.yaml", text: text)
@@ -47,9 +54,62 @@ struct Advised: Sendable, CustomStringConvertible {
     advice = try Adviser.advise(facts, by: tables ?? builtInTables.get())
   }
 
+  init(_ tree: YAMLValue) throws { try self.init(YAMLText.flow(tree)) }
+
   var description: String { text }
+  var tree: YAMLValue { SpecTree(file)!.value }
   var graph: Graph { advice.subjects.graph }
-  var report: String { AdviceReport(advice).markdown }
+  var file: SourceFile { advice.subjects.facts.file }
+
+  /// Every text of the decisions, and then the result of each requirement.
+  var texts: [String] {
+    let all = advice.decisions
+    let paragraphs = Paragraph.allCases.flatMap { advice.passages($0, of: all) }
+    let failures = ChecklistFailure.allCases.flatMap { failure in
+      advice.passages(of: all) { [$0.choice.failures[failure]] }
+    }
+    let forks = advice.passages(of: all) {
+      [$0.fork?.text, $0.fork?.assumption, $0.fork?.question]
+    }
+    return (paragraphs + failures + forks).map(\.text) + all.compactMap(advice.fact)
+      + advice.requirements.map { "\($0.kind.rawValue) of \($0.subject ?? "all"): \($0.status)" }
+  }
+
+  /// The advice with the analyses of the spec and of the written one.
+  func proposal() throws -> Proposal {
+    let analyzer = Analyzer(knowledge: try builtInKnowledge.get())
+    return try Proposal(for: analyzer.analyze(graph.description, in: file), by: builtInTables.get())
+  }
+
+  /// The spec with the decisions' edits.
+  ///
+  /// - Throws: If it is not valid.
+  func written() throws -> Advised {
+    let tree = try #require(SpecWriter.spec(from: advice))
+    return try Advised(
+      String(decoding: tree.text(editing: file).editor.files[0].bytes, as: UTF8.self))
+  }
+
+  /// The spec without the values at some paths; `nil` if that is not valid.
+  func omitting(_ paths: [[String]]) -> Advised? {
+    func pruned(_ value: YAMLValue, _ paths: [ArraySlice<String>]) -> YAMLValue? {
+      func child(_ key: String, _ value: YAMLValue) -> YAMLValue? {
+        pruned(value, paths.filter { $0.first == key }.map { $0.dropFirst() })
+      }
+      if paths.isEmpty { return value }
+      if paths.contains(where: \.isEmpty) { return nil }
+      return switch value {
+      case .map(let entries):
+        .map(
+          entries.compactMap { entry in child(entry.key, entry.value).map { .init(entry.key, $0) } }
+        )
+      case .list(let items): .list(items.enumerated().compactMap { child("\($0)", $1) })
+      // A short form stands for its only key.
+      case .text: nil
+      }
+    }
+    return pruned(tree, paths.map { $0[...] }).flatMap { try? Advised($0) }
+  }
 
   subscript(id: String) -> Decision? { advice.decisions.first { $0.id == id } }
 
@@ -65,7 +125,69 @@ struct Advised: Sendable, CustomStringConvertible {
   }
 }
 
-/// The advice on generated specs, by seed.
+private let environment = ProcessInfo.processInfo.environment
+
+/// The advice on generated specs, in the order of their seeds. `ADVISER_SEED` is the first seed.
 let generated = SharedFixture {
-  try (0..<scaled(20_000, quick: 2_000)).map { try Advised(AdviceGenerator.spec(seed: $0)) }
+  let first = environment["ADVISER_SEED"].flatMap { Int($0) } ?? 0
+  return try (0..<scaled(20_000, quick: 2_000)).map {
+    try Advised(AdviceGenerator.spec(seed: first + $0))
+  }
+}
+
+/// The advice on the valid specs that `ADVISER_SPECS` names: a folder, or a file with a path on each line.
+let supplied = SharedFixture { () throws -> [Advised] in
+  guard let source = environment["ADVISER_SPECS"] else { return [] }
+  let isFolder = try URL(filePath: source).resourceValues(forKeys: [.isDirectoryKey]).isDirectory
+  let paths =
+    isFolder == true
+    ? try specPaths(below: source)
+    : try String(contentsOfFile: source, encoding: .utf8).split(separator: "\n").map(String.init)
+  let specs = try paths.compactMap { path -> Advised? in
+    let text = try String(contentsOfFile: path, encoding: .utf8)
+    let file = SourceFile(name: path, text: text)
+    let isValid = SystemDescription.read(file, uses: .expanding(blueprints)).0 != nil
+    return isValid ? try Advised("\(text)\n# \(path)\n") : nil
+  }
+  print("\(specs.count) of the \(paths.count) supplied specs are valid.")
+  return specs
+}
+
+private func specPaths(below folder: String) throws -> [String] {
+  try FileManager.default.subpathsOfDirectory(atPath: folder).filter { $0.hasSuffix(".yaml") }
+    .sorted().map { "\(folder)/\($0)" }
+}
+
+/// The specs on which a law must hold, with at most `limit` generated ones.
+func lawSpecs(generating limit: Int = .max) throws -> [Advised] {
+  let rare = try AdviceCases.rareShapes.map { try Advised($0) }
+  return try Array(generated.get().prefix(limit)) + rare + supplied.get()
+}
+
+/// The examples of the built-in blueprints.
+let blueprintExamples = SharedFixture {
+  let folder = URL(filePath: #filePath).appending(path: "../../../../knowledge/blueprints")
+  return try specPaths(below: folder.standardized.path).filter { $0.contains("/examples/") }
+    .map { try Advised(String(contentsOfFile: $0, encoding: .utf8)) }
+}
+
+/// Checks specs in parallel, and fails with the violations of the first few that have any.
+func expectLaw(
+  on specs: [Advised], sourceLocation: Testing.SourceLocation = #_sourceLocation,
+  violations: @Sendable (Advised) throws -> [String]
+) {
+  let failures = Chunks.map(specs, smallest: 2) { specs in
+    specs.compactMap { spec -> String? in
+      do {
+        let found = try violations(spec)
+        return found.isEmpty ? nil : (found.map { "- \($0)" } + [spec.text]).joined(separator: "\n")
+      } catch {
+        return "- \(error)\n\(spec)"
+      }
+    }
+  }.flatMap(\.self)
+  guard !failures.isEmpty else { return }
+  let shown = failures.prefix(5).joined(separator: "\n")
+  Issue.record(
+    "\(failures.count) of \(specs.count) specs fail.\n\(shown)", sourceLocation: sourceLocation)
 }

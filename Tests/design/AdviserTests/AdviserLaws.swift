@@ -1,13 +1,19 @@
+import Analysis
+import Design
 import Foundation
 import GeneratedSpecs
+import Knowledge
 import SystemGraph
 import SystemModel
 import TestScale
 import Testing
+import YAMLDocument
 
 @testable import Adviser
 
-/// Laws on generated specs. Each oracle reads the spec's keys, and none of the adviser's traits.
+/// Laws on generated specs, and on those in `ADVISER_SPECS`.
+///
+/// Each oracle reads the spec's keys, and none of the adviser's traits.
 struct AdviserLaws {
   @Test func generatedSpecsReachEveryOption() throws {
     let specs = try generated.get() + AdviceCases.rareShapes.map { try Advised($0) }
@@ -19,7 +25,7 @@ struct AdviserLaws {
   }
 
   @Test func aQuestionHasOneDecisionForEachSubject() throws {
-    for spec in try generated.get() {
+    for spec in try lawSpecs() {
       let ids = spec.advice.decisions.map(\.id)
       try #require(Set(ids).count == ids.count, "\(spec)")
     }
@@ -37,10 +43,57 @@ struct AdviserLaws {
     }
     for spec in try generated.get().prefix(scaled(3_000)) {
       let other = try Advised(renamed(spec.text))
-      try #require(other.report == renamed(spec.report), "\(spec)")
+      try #require(other.texts == spec.texts.map(renamed), "\(spec)")
       try #require(
         other.advice.decisions.map { [$0.id, $0.option] }
           == spec.advice.decisions.map { [renamed($0.id), $0.option] }, "\(spec)")
+    }
+  }
+
+  /// An external service keeps its name, and so does a region, whose name can give its location.
+  @Test func renamingASuppliedSpecChangesNoDecision() throws {
+    let sections = ["services", "data", "operations", "coordination", "failure_detection"]
+    let keyed = Set(sections + ["reads", "writes", "invokes", "not_before", "not_after"])
+    let references: Set = [
+      "service", "owner", "calls", "called_by", "derived_from", "holds", "data", "follows",
+      "repairs", "optional", "once_per", "per", "reserves", "depends_on", "recovers_with",
+      "stands_in_for", "watches", "protects", "affects", "acts_on", "checks", "caused_by",
+      "confirms", "subject",
+    ]
+    expectLaw(on: try supplied.get()) { spec in
+      let (tree, blueprints) = (spec.tree, spec.graph.description.blueprints)
+      let own = sections.flatMap { section in
+        (tree[section]?.keys ?? []).filter { blueprints.owner(of: $0, in: section) == nil }
+      }
+      let names = own.sorted(by: >).enumerated().filter {
+        spec.graph.service($1)?.isExternal != true && tree["topology", "regions", $1] == nil
+      }
+      let new = Dictionary(names.map { ($1, "ledger-\(1000 + $0)") }) { first, _ in first }
+      func renamed(_ value: YAMLValue, under key: String, inUses: Bool = false) -> YAMLValue {
+        switch value {
+        case .text(let text):
+          guard references.contains(key) || inUses && key != "blueprint" else { return value }
+          let entry = String(text.prefix { $0 != "." })
+          return .text("\(new[entry] ?? entry)\(text.dropFirst(entry.count))")
+        case .list(let items): return .list(items.map { renamed($0, under: key, inUses: inUses) })
+        case .map(let entries):
+          return .map(
+            entries.map {
+              keyed.contains(key)
+                ? .init(new[$0.key] ?? $0.key, renamed($0.value, under: "", inUses: inUses))
+                : .init($0.key, renamed($0.value, under: $0.key, inUses: inUses || key == "uses"))
+            })
+        }
+      }
+      func answers(_ spec: Advised) -> [String] {
+        spec.advice.decisions.map {
+          "\($0.topic) \($0.option) \($0.figures.sorted { $0.key < $1.key })"
+        }
+          + spec.advice.requirements.map { "\($0.kind) \($0.status)" }
+      }
+      return try answers(Advised(renamed(tree, under: ""))).difference(from: answers(spec)).map {
+        "\($0)"
+      }
     }
   }
 
@@ -50,15 +103,15 @@ struct AdviserLaws {
       spec.advice.decisions.filter { ![.system, .cluster].contains($0.table.subject) }
         .map { "\($0.id) \($0.option)" }
     }
-    for (seed, spec) in try generated.get().enumerated() where spec.text.contains("problem:") {
-      let plain = try Advised(AdviceGenerator.spec(seed: seed, omitting: "problem"))
+    for spec in try lawSpecs() where spec.text.contains("problem:") {
+      let plain = try #require(spec.omitting([["system", "problem"]]))
       try #require(answers(spec) == answers(plain), "\(spec)")
     }
   }
 
   @Test func anInvariantHasOneWriterOrIsGivenUp() throws {
     let merging = ["multi-leader", "leaderless", "local-merge", "local-accept", "disposable"]
-    for spec in try generated.get() {
+    for spec in try lawSpecs() {
       for item in spec.graph.data where !item.writers.isEmpty {
         let rules = item.value.invariants.values.filter {
           ![.monotonic, .referential].contains($0)
@@ -75,7 +128,7 @@ struct AdviserLaws {
     let withoutConditionalWrites = [
       "leaderless", "multi-leader", "bft", "local-merge", "generated",
     ]
-    for spec in try generated.get() {
+    for spec in try lawSpecs() {
       let authority = { (item: String) in spec["authority@\(item)"]!.option }
       for guarded in spec.advice.decisions
       where guarded.table.subject == .write && guarded.topic.hasSuffix("-guard") {
@@ -99,7 +152,7 @@ struct AdviserLaws {
   }
 
   @Test func noDataLossWithARegionNeedsACommitInTwo() throws {
-    for spec in try generated.get() {
+    for spec in try lawSpecs() {
       for operation in spec.graph.operations {
         let required = operation.plan.requirements
         guard required.survive?.value == .region, required.dataLoss?.value.duration == .zero,
@@ -118,7 +171,7 @@ struct AdviserLaws {
   }
 
   @Test func noWriteIsBothLinearizableAndAvailableInAPartition() throws {
-    for spec in try generated.get() {
+    for spec in try lawSpecs() {
       for operation in spec.graph.operations where operation.clientRegions.count > 1 {
         let required = operation.plan.requirements
         guard required.onPartition?.value == .continue,
@@ -134,7 +187,7 @@ struct AdviserLaws {
   }
 
   @Test func quorumsIntersectAndSurviveTheStatedFaults() throws {
-    for spec in try generated.get() {
+    for spec in try lawSpecs() {
       let faults = spec.graph.description.requirements?.value.tolerateFaults?.value ?? 1
       for raft in spec.all("replication") where raft.option.hasPrefix("raft") {
         let (voters, quorum) = (raft.figures["voters"]!, raft.figures["quorum"]!)
@@ -149,7 +202,7 @@ struct AdviserLaws {
   }
 
   @Test func timersFitTheStatedTargets() throws {
-    for spec in try generated.get() {
+    for spec in try lawSpecs() {
       func check(_ decision: Decision, takes time: Double) throws {
         for name in decision.operations {
           let target = spec.graph.operation(name)!.plan.requirements.recoveryTime?.value.inSeconds
@@ -178,48 +231,66 @@ struct AdviserLaws {
     }
   }
 
-  /// A key that is reported as not addressed changes nothing, and any other changes some report.
-  @Test func everyKeyIsUsedOrListed() throws {
-    let specs = try generated.get()
-    func keys(_ spec: Advised) -> Set<String> {
-      Set(spec.text.matches(of: /[a-z_]+(?=:)/).map { String($0.output) })
-    }
-    func body(_ spec: Advised) -> [Substring] { spec.report.split(separator: "\n").dropLast() }
-    let stated = specs.map(keys)
-    let listed = Set(specs.flatMap(\.advice.unaddressedKeys).map { $0.last! })
-    #expect(listed == ["concurrency", "drift", "timeout"])
-    for key in Set(stated.joined()).sorted() {
-      let seeds = specs.indices.filter { stated[$0].contains(key) }
-      // Names and required keys cannot be omitted.
-      let isOptional = seeds.prefix(50).contains {
-        AdviceGenerator.spec(seed: $0, omitting: key) != specs[$0].text
-      }
-      guard isOptional else { continue }
-      func changes(_ seed: Int, _ part: (Advised) -> [Substring]) -> Bool {
-        let other = try? Advised(AdviceGenerator.spec(seed: seed, omitting: key))
-        return other.map { part($0) != part(specs[seed]) } ?? false
-      }
-      if listed.contains(key) {
-        // A detector's `timeout` is used, and an operation's is not.
-        let ignored = seeds.filter { !specs[$0].text.contains("failure_detection") }
-        #expect(ignored.prefix(20).filter { changes($0, body) } == [], "`\(key)`")
-      } else {
-        let isUsed = seeds.contains { changes($0) { $0.report.split(separator: "\n") } }
-        #expect(isUsed, "`\(key)` changes no report")
-      }
+  @Test func aKeyThatIsListedAsNotAddressedChangesNothing() throws {
+    expectLaw(on: try lawSpecs()) { spec in
+      let keys = spec.advice.unaddressedKeys
+      guard !keys.isEmpty, let other = spec.omitting(keys) else { return [] }
+      return Set(other.texts).symmetricDifference(spec.texts).sorted()
     }
   }
 
-  @Test func everyReportIsComplete() throws {
-    for spec in try generated.get() {
-      let report = spec.report
-      let sections = report.components(separatedBy: "\n## ")
-      try #require(sections.count == 6, "\(spec)")
-      let empty = sections.first { $0.split(separator: "\n").count < 2 }
-      try #require(empty == nil, "\(spec)")
+  /// A key is used if its omission changes a text or a result of some spec, or is an error.
+  @Test func everyOtherKeyIsUsed() throws {
+    let descriptive = ["system.non_goals", "system.rationale", "accepted_risks", "unconfirmed"]
+    let uses = try lawSpecs().flatMap { spec in
+      let (listed, blueprints) = (spec.advice.unaddressedKeys, spec.graph.description.blueprints)
+      let stated = StatedKeys.paths(in: spec.graph.description).filter { path, pattern in
+        // A blueprint's entries are not in the user's file.
+        path.count > 1 && pattern.last != "*" && blueprints.owner(of: path[1], in: path[0]) == nil
+          && !listed.contains { path.starts(with: $0) || $0.starts(with: path) }
+      }
+      // A key means the same in a step as in its operation, and in any list of requirements.
+      return grouped(stated) {
+        $0.pattern.joined(separator: ".").replacing("steps.*.", with: "")
+          .replacing("operations.*.requirements", with: "requirements")
+      }.map { (key: $0, spec: spec, paths: $1.map(\.path)) }
+    }
+    let unused = grouped(uses, by: \.key).filter { key, uses in
+      !descriptive.contains(where: key.hasPrefix)
+        && uses.allSatisfy { $0.spec.omitting($0.paths)?.texts == $0.spec.texts }
+    }
+    #expect(unused.map(\.key) == [])
+  }
+
+  /// The ordinary analysis, which includes the model checker, finds nothing of medium or higher severity
+  /// in the written spec, confirmed or to verify, that the report does not state.
+  @Test func theAnalysisAcceptsTheWrittenSpec() throws {
+    let specs = try lawSpecs(generating: scaled(4_000, quick: 200)) + blueprintExamples.get()
+    expectLaw(on: specs) { spec in
+      let proposal = try spec.proposal()
+      guard let written = proposal.written?.analysis else { return ["No spec is written."] }
+      let unstated = proposal.advice.unstatedFindings(in: written).filter {
+        $0.rule.severity >= .medium
+      }
+      var declared = Set(proposal.declaredFindings.map(\.fingerprint))
+      // A finding is on a declaration only if it goes away without the declarations.
+      if !declared.isEmpty, let bare = spec.omitting(spec.advice.declarations) {
+        declared.subtract(try bare.proposal().written?.analysis.findings.map(\.fingerprint) ?? [])
+      }
+      let hasOutline = written.outlines.all.count > proposal.source.outlines.all.count
+      return unstated.filter { !declared.contains($0.fingerprint) }.map {
+        "\($0.rule.id): \($0.message.text)"
+      }
+        + (hasOutline ? ["It has an outline."] : [])
+    }
+  }
+
+  @Test func noTextHasAnEmptySlot() throws {
+    for spec in try lawSpecs() {
+      let texts = spec.texts
       // An empty list, an unknown value or an infinite limit in a slot leaves one of these.
       for gap in ["****", "unbounded", "unknown(", "error(", "``", "  ", " ,", " ."] {
-        let line = report.split(separator: "\n").first { $0.contains(gap) }
+        let line = texts.first { $0.contains(gap) }
         try #require(line == nil, "'\(gap)'\n\(spec)")
       }
     }

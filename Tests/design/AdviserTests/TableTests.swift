@@ -16,7 +16,7 @@ struct TableTests {
 
   private func tables(adding text: String) throws -> Tables {
     let own = KnowledgeSource(path: "adviser/own.yaml", file: SourceFile(name: "own", text: text))
-    return try Tables(builtInFiles + [own])
+    return try Tables(knowledge(from: tableFiles + [own]))
   }
 
   @Test func everySourceIsCited() throws {
@@ -50,9 +50,9 @@ struct TableTests {
   }
 
   @Test func theEmbeddedTablesGiveTheSameReports() throws {
-    let embedded = try Tables(builtInFiles)
+    let embedded = try Tables(builtInKnowledge.get())
     for spec in try generated.get().prefix(100) {
-      #expect(try Advised(spec.text, by: embedded).report == spec.report)
+      #expect(try Advised(spec.text, by: embedded).texts == spec.texts)
     }
   }
 
@@ -92,7 +92,7 @@ struct TableTests {
   }
 
   @Test func textFromTheSpecStaysText() throws {
-    #expect(try Advised(Self.spec).report.contains("``a|b`c*``"))
+    #expect(try Advised(Self.spec).texts.joined().contains("``a|b`c*``"))
   }
 }
 
@@ -100,7 +100,7 @@ extension Option {
   fileprivate var programs: [Program?] {
     let texts: [TextTemplate?] =
       Array(paragraphs.values) + failures.values + objections.map(\.fact)
-      + [fork?.text, fork?.assumption]
+      + [fork?.text, fork?.assumption, fork?.question]
     let conditions: [Program?] =
       objections.map(\.condition) + (implements + givesUp).map(\.condition)
       + admitted.map(\.condition)
@@ -111,7 +111,8 @@ extension Option {
       case .map(let entries): entries.flatMap { $0.key.programs + slots($0.value) }
       }
     }
-    return edits.flatMap { [$0.range, $0.condition] + slots($0.fragment) } + [
+    let all = edits + (fork?.yes ?? []) + (fork?.no ?? [])
+    return all.flatMap { [$0.range, $0.condition] + slots($0.fragment) } + [
       condition, affected, fork?.condition,
     ] + conditions
       + texts.flatMap { $0?.programs ?? [] }

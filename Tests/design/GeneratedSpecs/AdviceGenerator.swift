@@ -10,18 +10,14 @@ package struct AdviceGenerator {
   ]
 
   private var random: SeededGenerator
-  private let omitted: String?
   private var (regions, hasEdge, partner) = (["alfa"], false, "")
 
-  /// - Parameter omitted: A key to leave out everywhere. The rest of the spec stays the same.
-  package static func spec(seed: Int, omitting omitted: String? = nil) -> String {
-    var generator = Self(random: SeededGenerator(seed: UInt64(seed)), omitted: omitted)
+  package static func spec(seed: Int) -> String {
+    var generator = Self(random: SeededGenerator(seed: UInt64(seed)))
     return generator.spec()
   }
 
-  private init(random: SeededGenerator, omitted: String?) {
-    (self.random, self.omitted) = (random, omitted)
-  }
+  private init(random: SeededGenerator) { self.random = random }
 
   private mutating func pick(_ choices: [String]) -> String {
     choices[Int(random.next() % UInt64(choices.count))]
@@ -32,7 +28,7 @@ package struct AdviceGenerator {
   /// With the given chance, the key with one of the values.
   private mutating func key(_ name: String, _ percent: UInt64, _ values: String...) -> String {
     let (isStated, value) = (chance(percent), pick(values))
-    return isStated && name != omitted ? "\(name): \(value)" : ""
+    return isStated ? "\(name): \(value)" : ""
   }
 
   private func map(_ entries: String...) -> String { map(entries) }

@@ -58,6 +58,9 @@ extension Lowering {
         $0.step.tolerates.contains(.duplicate) || $0.step.listed?.idempotent?.value == true
       }
     },
+    .names("steps", "The declared steps that make it.") {
+      $0.declared.compactMap(\.step.listed?.name.value)
+    },
     .names("undos", "Its declared compensation, if any.", from: "operations.*.undo") {
       $0.declared.compactMap { $0.step.listed?.undo?.value }
     },

@@ -1,3 +1,4 @@
+import Algorithms
 import SystemGraph
 import SystemModel
 
@@ -55,6 +56,12 @@ struct Geography {
     a == b ? 0 : distances.roundTrip(Place(region: a), Place(region: b))?.inSeconds
   }
 
+  /// A bound on the known round trips, which is the longest one by way of the first data center.
+  var longestTrip: Double {
+    let trips = regions.compactMap { roundTrip(allowed[0], $0.name) }
+    return trips.max(count: 2).reduce(0, +)
+  }
+
   /// Sorts regions by their distance from `origin`, and otherwise keeps their order.
   func nearestFirst(_ names: [String], from origin: String) -> [String] {
     names.sorted { roundTrip(origin, $0) ?? .infinity < roundTrip(origin, $1) ?? .infinity }
@@ -84,6 +91,7 @@ extension Lowering {
     .word(
       "kind", "What the location is, if it is no data center.", from: "topology.regions.*.kind"
     ) { $0.kind },
+    .flag("allowed", "It is a data center in which data may be stored.") { $0.isAllowed },
     .count("zones", "The number of zones.", from: "topology.regions.*.zones") {
       $0.zones.count
     },

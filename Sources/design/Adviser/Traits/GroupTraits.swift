@@ -12,7 +12,8 @@ struct Group {
   ///
   /// Items of one scheme and owner commit together if an operation writes both, or if they are the
   /// tables of one blueprint, unless the spec puts them in different stores. Each such set takes its
-  /// highest tier, and sets that agree in scheme, owner, store, tier and write regions share a group.
+  /// highest tier. Sets of one scheme share a group if they have the same declared store, or else if
+  /// they agree in owner, tier and write regions.
   static func all(in subjects: Subjects, schemes: [String], tiers: [Double]) -> [Group] {
     struct Key: Hashable {
       let scheme: String
@@ -53,6 +54,13 @@ struct Group {
       }
       key.tier = set.map { tiers[$0] }.max()!
       key.regions = writeRegions(of: set.map { items[$0] }, subjects.geography)
+      let earlier = order.first {
+        guard $0.scheme == key.scheme, let store = $0.store else { return false }
+        return key.store.map { $0 == store }
+          ?? ($0.owner == key.owner && $0.tier == key.tier && $0.regions == key.regions
+            && subjects.graph.store(store)!.isBare)
+      }
+      key = earlier ?? key
       if members[key] == nil { order.append(key) }
       members[key, default: []] += set
     }

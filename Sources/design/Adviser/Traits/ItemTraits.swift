@@ -20,7 +20,7 @@ extension Lowering {
     .names("stores", "Its declared stores.", from: "data.*.store", "data.*.stores") {
       $0.stores.map(\.name)
     },
-    .flag("has_database", "One of those is its source of truth.") { $0.declaredDatabase != nil },
+    .flag("has_database", "One of those is no cache.") { $0.declaredDatabase != nil },
     .list(.name, "blueprints", "The use of a blueprint whose table it is, if any.") {
       item, subjects in
       item.tableOwner(in: subjects.graph.description).map { [subjects.name($0)] } ?? []
@@ -49,8 +49,14 @@ extension Lowering {
     .list(.item, "sources", "The items that it is derived from.") {
       $1.named(.item, $0.value.derivedFrom.values)
     },
+    .flag("has_parent", "It belongs to a row of another item.", from: "data.*.belongs_to.data") {
+      $0.value.owner != nil
+    },
     .flag("has_states", "Its rows have a status.", from: "data.*.states") {
       $0.value.states != nil
+    },
+    .flag("has_transient_states", "A row must leave some status.", from: "data.*.transient") {
+      !$0.value.transient.isEmpty
     },
     .flag("states_data_loss", "It has its own RPO.", from: "data.*.data_loss") {
       $0.value.dataLoss != nil
@@ -71,6 +77,9 @@ extension Lowering {
       subjects.facts.budgets.items[item.name].map {
         max($0.bytes, $0.mostBytes * subjects.graph.description.averageShare)
       }
+    },
+    .flag("is_understated", "Its rates and its retention contradict its stated size.") {
+      if case .string(let sum)? = $0.record["size_conflict"] { !sum.isEmpty } else { false }
     },
     .number("assumed_average", "The average load that the size assumes, if the spec gives none.") {
       item, subjects in
@@ -97,8 +106,8 @@ extension Lowering {
 }
 
 extension DataNode {
-  /// The declared store that holds it, unless that is only a cache.
-  var declaredDatabase: StoreNode? { home.flatMap { $0.isCache && stores.count > 1 ? nil : $0 } }
+  /// The first of its declared stores that is no cache.
+  var declaredDatabase: StoreNode? { stores.first { !$0.isCache } }
 }
 
 /// An operation's write to one item.
@@ -107,6 +116,14 @@ struct Write {
   let access: OperationPlan.ItemAccess
 
   var item: DataNode { access.item }
+
+  /// The statuses that may precede the one that it sets.
+  var priorStates: [String] {
+    guard let lifecycle = item.value.states?.value,
+      let new = access.newState.flatMap(lifecycle.states.firstIndex)
+    else { return [] }
+    return zip(lifecycle.states, lifecycle.successors).filter { $1.contains(new) }.map(\.0)
+  }
 
   /// The first write to each item.
   static func all(of operation: OperationNode) -> [Write] {
@@ -132,6 +149,9 @@ extension Lowering {
       "changes_state", "It tests or sets the row's status.", from: "operations.*.writes.*.from",
       "operations.*.writes.*.to"
     ) { $0.access.newState != nil || !$0.access.states.isEmpty },
+    .names("prior_states", "The statuses that may precede the one that it sets.") {
+      $0.priorStates
+    },
     .word(
       "guard", "The declared concurrency control.", from: "operations.*.guard",
       "operations.*.writes.*.guard"

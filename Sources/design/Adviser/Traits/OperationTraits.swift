@@ -33,6 +33,15 @@ extension Lowering {
       .item, "state_reads", "The items whose status it tests in a read.",
       from: "operations.*.reads.*.state", "operations.*.polls.state"
     ) { $1.items($0.plan.reads.filter { !$0.states.isEmpty }.map(\.item)) },
+    .list(.item, "polled", "The item whose rows it selects by their status, if any.") {
+      guard case .poll(let item, _) = $0.plan.trigger,
+        $0.value.polls?.value.state.isEmpty == false
+      else { return [] }
+      return $1.items([item])
+    },
+    .flag("searches", "It searches by text or by vector.", from: "operations.*.reads.*.query") {
+      $0.plan.reads.contains { [.text, .vector].contains($0.query.value) }
+    },
     .list(.item, "writes", "The items that it writes.", from: "operations.*.writes.*.") {
       $1.items($0.writes)
     },
@@ -133,7 +142,7 @@ extension Lowering {
 
   private static let safeguards: [Trait<OperationNode>] = [
     .flag(
-      "is_repeated", "A client or a user repeats it.", from: "operations.*.retries",
+      "is_repeated", "A client or a user repeats it.", from: "operations.*.retries.attempts",
       "operations.*.repeated_by_users"
     ) {
       $0.value.repeatedByUsers?.value == true
@@ -154,9 +163,18 @@ extension Lowering {
     .flag("lists_steps", "The spec gives the order of its steps.", from: "operations.*.do") {
       !$0.value.steps.isEmpty
     },
+    .names("early_commits", "The declared steps that write before a call with an effect.") {
+      operation in
+      let steps = operation.plan.steps
+      return steps.prefix(steps.lastIndex { !$0.effectCalls.isEmpty } ?? 0)
+        .filter { !$0.writes.isEmpty && $0.calls.isEmpty }.compactMap(\.listed?.name.value)
+    },
     .word(
       "published_by", "How it is declared to publish.", from: "operations.*.publishes.*.via"
     ) { $0.publishes.lazy.compactMap(\.via.value).first },
+    .limit("timeout", "When its caller stops waiting.", from: "operations.*.timeout") {
+      $0.value.timeout?.value
+    },
     .flag("has_fallback", "It has a declared fallback.", from: "operations.*.fallback") {
       $0.value.fallback?.value.isPresent == true
     },

@@ -22,6 +22,16 @@ extension Lowering {
     .time("outage", "The longest partition to expect.", from: "topology.links.*.outage") {
       $0.topology?.value.links.compactMap(\.value.outage?.value).max()
     },
+    .number("longest_trip", "A bound on the known round trips between regions.") { _, subjects in
+      subjects.geography.longestTrip
+    },
+    .flag("shares_fate", "Some places can fail together.", from: "topology.shared_fate.*.places") {
+      $0.topology?.value.sharedFate.isEmpty == false
+    },
+    .list(.name, "brokers", "The declared brokers that are not due to be replaced.") {
+      _, subjects in
+      subjects.graph.keptStores(as: .broker).map { subjects.name($0.name) }
+    },
     .time("pause", "The longest pause of a process.", from: "topology.pauses") {
       $0.topology?.value.pauses?.value.max?.value
     },
@@ -70,6 +80,7 @@ extension Lowering {
     .list(.region, "regions", "Where it runs.", from: "services.*.runs_in") {
       $1.named(.region, $0.places.map(\.region))
     },
+    .flag("states_instances", "It has a number of instances.") { $0.value.instances != nil },
     .flag("has_one_zone", "It is declared to run in a single zone, or as one instance.") {
       $0.value.instances?.value == 1 || $0.places.count == 1 && $0.places[0].zone != nil
     },
@@ -96,7 +107,9 @@ extension Lowering {
     .flag("has_daily_quota", "Its tightest quota covers more than an hour.") {
       $0.value.rateLimit?.value.quotas.min { $0.value < $1.value }?.value.window ?? 0 > 3600
     },
-    .count("destinations", "The endpoints that it stands for.", from: "services.*.destinations") {
+    .count(
+      "destinations", "The endpoints that it stands for.", from: "services.*.destinations.count"
+    ) {
       $0.value.destinations?.value.count.value
     },
   ]

@@ -13,6 +13,8 @@ struct Edit: Sendable {
     case replace
     /// Moves the value at the path `from`, if there is one, to the path `to`.
     case move
+    /// Does the same, but also keeps the value at `from`.
+    case copy
   }
 
   /// A part of a spec, with slots in its keys and its values.
@@ -42,7 +44,7 @@ extension TableReader {
       node, of: "an edit", known: ["if"] + Edit.Kind.allCases.map(\.rawValue) + ranges.map(\.key))
     let kinds = Edit.Kind.allCases.filter { fields[$0.rawValue]?.pairs != nil }
     guard kinds.count == 1 else {
-      reader.fail("an edit needs one map under 'set', 'add', 'replace' or 'move'", at: node)
+      reader.fail("an edit needs one map under 'set', 'add', 'replace', 'move' or 'copy'", at: node)
       return nil
     }
     let range = ranges.first { fields[$0.key] != nil }

@@ -1,4 +1,5 @@
 import Expressions
+import SystemGraph
 import SystemModel
 import YAMLDocument
 
@@ -6,6 +7,9 @@ import YAMLDocument
 package struct SpecWriter {
   /// The sections in which `SpecTree` keeps named entries.
   private static let sections = ["services", "stores", "data", "operations"]
+
+  /// The keys that say where data is stored and read, and that change no protocol.
+  private static let placementKeys = ["store", "reads_from", "session_by"]
 
   private let advice: SystemAdvice
   private var tree: SpecTree
@@ -15,6 +19,8 @@ package struct SpecWriter {
 
   /// The declared stores that have their own replicas or settings, and so get no edit.
   private var kept: Set<String> = []
+  /// The new names that stand for a declared store that the edits of other data configure.
+  private var guests: Set<String> = []
 
   private init?(_ advice: SystemAdvice) {
     guard let tree = SpecTree(advice.subjects.facts.file) else { return nil }
@@ -60,30 +66,62 @@ package struct SpecWriter {
   /// Makes the edits use the declared stores, in place of the ones that they would add.
   private mutating func adoptStores() {
     let graph = advice.subjects.graph
-    var stores = [("events", StoreRole.broker), ("locks", .coordination)].map { name, role in
-      (name: name, store: graph.stores.first { $0.role == role && $0.value.legacy?.value != true })
+    for (name, role) in [("events", StoreRole.broker), ("locks", .coordination)] {
+      if let store = graph.keptStores(as: role).first { adopt(store, as: name) }
     }
-    stores += advice.subjects.all(.group).map { group in
-      let items = group.subjects("items").lazy.compactMap { graph.item($0.path) }
-      return ("\(group.path)-db", items.compactMap(\.declaredDatabase).first)
+    // Groups that share a store cannot all configure it, so primary data comes first.
+    let secondary: [String: StoreRole] = ["derived": .derived, "file": .blob, "disposable": .cache]
+    let groups = advice.subjects.all(.group).map { group in
+      let scheme = group["scheme"].map(Self.plain) ?? ""
+      return (
+        name: "\(group.path)-db", role: secondary[scheme] ?? .sourceOfTruth,
+        rank: scheme == "leader" ? 0 : secondary[scheme] == nil ? 1 : 2,
+        items: group.subjects("items").compactMap { graph.item($0.path) }
+      )
     }
-    for case (let name, let store?) in stores {
-      newNames[name] = store.name
-      if !store.isBare || store.value.legacy?.value == true {
-        kept.insert(store.name)
-      } else if store.value.vendorProduct != nil {
-        for key in ["product", "version", "settings"] { tree["stores"][store.name][key] = nil }
+    var adopted = Set<String>()
+    for (name, role, _, items) in groups.sorted(by: { $0.rank < $1.rank }) {
+      let own = items.compactMap { role == .cache ? $0.home : $0.declaredDatabase }
+      let spare = graph.keptStores(as: role).filter {
+        $0.data.isEmpty && !adopted.contains($0.name) && (role == .cache || !$0.mayBeCache)
       }
+      guard let store = (own + spare).first else { continue }
+      if adopted.insert(store.name).inserted {
+        adopt(store, as: name)
+      } else if role == .sourceOfTruth, !kept.contains(store.name) {
+        move(items, from: store, to: newName(name))
+      } else {
+        newNames[name] = store.name
+        guests.insert(name)
+      }
+    }
+  }
+
+  private mutating func adopt(_ store: StoreNode, as name: String) {
+    newNames[name] = store.name
+    if !store.isBare || store.value.legacy?.value == true {
+      kept.insert(store.name)
+    } else if store.value.vendorProduct != nil {
+      for key in ["product", "version", "settings"] { tree["stores"][store.name][key] = nil }
+    }
+  }
+
+  /// Moves items out of a bare store that other data needs to replicate in another way.
+  private mutating func move(_ items: [DataNode], from store: StoreNode, to name: String) {
+    for item in items where item.stores.contains(identical: store) {
+      let stores = item.stores.map { $0 === store ? name : $0.name }
+      tree["data"][item.name]["store"] = stores.count == 1 ? .text(name) : nil
+      tree["data"][item.name]["stores"] = stores.count == 1 ? nil : .texts(stores)
     }
   }
 
   private mutating func apply(_ edit: Edit, _ bindings: [Value]) {
     for bindings in edit.instances(bindings) {
       let fragment = value(of: edit.fragment, bindings)
-      guard edit.kind != .move else {
+      guard ![.move, .copy].contains(edit.kind) else {
         let (from, to) = (fragment["from"]?.items ?? [], fragment["to"]?.items ?? [])
         guard let moved = self[from.compactMap(\.text)] else { continue }
-        self[from.compactMap(\.text)] = nil
+        if edit.kind == .move { self[from.compactMap(\.text)] = nil }
         self[to.compactMap(\.text)] = moved
         continue
       }
@@ -96,7 +134,7 @@ package struct SpecWriter {
     }
   }
 
-  /// The value at a path. Of a blueprint's entries, only the store of an item can be set.
+  /// The value at a path. Of a blueprint's entries, only the keys in `placementKeys` can be set.
   private subscript(path: [String]) -> YAMLValue? {
     get {
       guard path.count > 1, Self.sections.contains(path[0]) else { return tree.rest[at: path] }
@@ -109,8 +147,10 @@ package struct SpecWriter {
       let blueprints = advice.subjects.graph.description.blueprints
       if path[0] == "stores", kept.contains(path[1]) { return }
       if blueprints.owner(of: path[1], in: path[0]) != nil {
-        guard path[0] == "data", let store = newValue?["store"] else { return }
-        return tree[path[0]][path[1]]["store"] = store
+        for key in Self.placementKeys where path.count == 2 && newValue?[key] != nil {
+          tree[path[0]][path[1]][key] = newValue?[key]
+        }
+        return
       }
       if path.count > 2 { return tree[path[0]][path[1]][at: Array(path[2...])] = newValue }
       tree[path[0]][path[1]] = newValue ?? [:]
@@ -133,11 +173,11 @@ package struct SpecWriter {
           if case .list = $0 { $0.items } else { [$0] }
         })
     case .map(let entries):
-      // A key whose slot is empty is left out.
-      let all = entries.map {
+      // A key is left out if its slot is empty, or if all its own keys are.
+      let all = entries.filter { !isGuest($0.key, bindings) }.map {
         YAMLValue.Entry(text($0.key, bindings), value(of: $0.value, bindings))
       }
-      return .map(all.filter { $0.value != "" && $0.value != [] })
+      return .map(all.filter { $0.value != "" && $0.value != [] && $0.value != [:] })
     }
   }
 
@@ -145,7 +185,15 @@ package struct SpecWriter {
   private mutating func text(_ template: TextTemplate, _ bindings: [Value]) -> String {
     let text = template.render(bindings, format: Self.plain)
     guard template.source.hasPrefix("+") else { return text }
-    let base = String(text.dropFirst())
+    return newName(String(text.dropFirst()))
+  }
+
+  private func isGuest(_ key: TextTemplate, _ bindings: [Value]) -> Bool {
+    !guests.isEmpty && key.source.hasPrefix("+")
+      && guests.contains(String(key.render(bindings, format: Self.plain).dropFirst()))
+  }
+
+  private mutating func newName(_ base: String) -> String {
     if let name = newNames[base] { return name }
     let name = (1...).lazy.map { $0 == 1 ? base : "\(base)-\($0)" }.first { [taken] in
       !taken.contains($0)
@@ -164,14 +212,33 @@ package struct SpecWriter {
   }
 }
 
+extension Graph {
+  /// The declared stores with a role that are not due to be replaced.
+  func keptStores(as role: StoreRole) -> [StoreNode] {
+    stores.filter { $0.role == role && $0.value.legacy?.value != true }
+  }
+}
+
+extension StoreNode {
+  /// Whether its product is mostly used as a cache, whatever role the spec gives it.
+  fileprivate var mayBeCache: Bool {
+    family == .cache || family == .keyValue && provided[.flush] != "each-write"
+  }
+}
+
 extension Edit.Kind {
-  /// Merges maps key by key. With `replace`, the value `~` removes a key.
+  /// Merges maps key by key, and steps by their names. With `replace`, the value `~` removes a key.
   fileprivate func merging(_ new: YAMLValue, into old: YAMLValue?) -> YAMLValue? {
     switch (self, new, old) {
     case (.replace, "~", _): return nil
     case (_, .map(let entries), .map?), (_, .map(let entries), nil):
       return entries.reduce(into: old ?? [:]) { $0[$1.key] = merging($1.value, into: $0[$1.key]) }
     case (.add, .list(let items), .list(let earlier)?): return .list(earlier + items)
+    case (_, .list(let changes), .list(let steps)?) where changes.first?["do"] != nil:
+      return .list(
+        steps.map { step in
+          changes.first { $0["do"] == step["do"] }.flatMap { merging($0, into: step) } ?? step
+        })
     case (.replace, _, _): return new
     default: return old ?? new
     }

@@ -5,12 +5,16 @@ extension SystemAdvice {
   /// The findings on a spec, the user's or the written one, that the advice does not already state.
   ///
   /// It states a finding if a decision about the same operations or items admits its rule, or if the rule
-  /// threatens a requirement of theirs that is not met or not verified.
+  /// threatens a requirement of theirs that a conflict gives up.
   package func unstatedFindings(in written: Analysis) -> [Finding] {
     let graph = written.facts.graph
-    let open = requirements.filter { $0.status != .toImplement }
+    let open = requirements.filter { $0.status == .notMet }
     return written.findings.filter { finding in
-      let operations = graph.users(of: finding.subject.name).flatMap {
+      // A requirement covers the operations that its own waits for.
+      let awaited = graph.operation(finding.subject.name)?.awaitedOperations ?? []
+      let users =
+        graph.users(of: finding.subject.name) + (finding.rule.reports.isEmpty ? [] : awaited)
+      let operations = users.flatMap {
         [$0] + $0.originals(in: graph, stated: subjects.graph)
       }
       let stored = graph.store(finding.subject.name)?.data ?? []
@@ -50,8 +54,14 @@ extension OperationNode {
   fileprivate func originals(in written: Graph, stated: Graph) -> [OperationNode] {
     guard stated.operation(name) == nil else { return [] }
     let events = consumes.map(\.event)
+    let items = (reads + writes).map(\.name)
     return written.operations.filter {
-      $0.value.invokes[name] != nil || $0.publishes.contains { events.contains($0.event) }
+      $0 !== self
+        && ($0.value.invokes[name] != nil || $0.publishes.contains { events.contains($0.event) }
+          || isRequest && !items.isEmpty && ($0.reads + $0.writes).map(\.name) == items
+            && name.hasPrefix($0.name))
+    }.flatMap {
+      stated.operation($0.name) == nil ? $0.originals(in: written, stated: stated) : [$0]
     }
   }
 }

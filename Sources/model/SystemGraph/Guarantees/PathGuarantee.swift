@@ -234,6 +234,7 @@ package enum PathGuarantee {
         return isOneReplica || store.offers(.orderedReplicaReads) != false
           ? reads : reads.meet(ModelSet([.regular, .readYourWrites, .consistentPrefix]))
       }
+      if readsLogInOrder(store, operation) { return reads.meet(ModelSet([.sequential])) }
       let replica: ConsistencyModel =
         store.scheme.tolerance == .quorum ? .eventual : .consistentPrefix
       return reads.meet(ModelSet([replica]))
@@ -241,6 +242,15 @@ package enum PathGuarantee {
       // Assume that clients stay in their region unless the spec says `session_by: none`.
       return regionReads(store, operation).map(reads.join) ?? reads
     }
+  }
+
+  /// Whether a read sees a prefix of one leader's log that includes all that its client has seen,
+  /// which is sequential consistency. A product's replicas may apply commits in another order.
+  private static func readsLogInOrder(_ store: StoreNode, _ operation: OperationNode) -> Bool {
+    store.derives(\.reads) && store.scheme.hasLeader && store.value.per == nil
+      && store.value.shards?.value ?? 1 == 1 && operation.writes.isEmpty
+      && operation.readStores.count == 1 && operation.value.sessionBy?.value == .position
+      && operation.plan.requirements.consistency?.value == .sequential
   }
 
   /// Returns whether a single leader orders all reads and writes of each item that the operation

@@ -4,6 +4,15 @@ extension StoreNode {
   /// The regions of all replicas. Unlike `nodes`, this covers every instance of a per-site store.
   package var allRegions: [String] { unique(allPlaces.map(\.region)) }
 
+  /// Those without the regions that have only witnesses. A product's witness may store its log.
+  package var dataRegions: [String] {
+    let replicas = value.replicas.values
+    guard value.kind != nil, replicas.contains(where: { $0.role?.value == .witness }) else {
+      return allRegions
+    }
+    return unique(replicas.filter { $0.role?.value != .witness }.map(\.place.value.region))
+  }
+
   /// The regions that have exactly two zones and at least two of the store's nodes. A node in a third
   /// zone would let a majority of such a region's replicas survive a zone outage.
   package func twoZoneRegions(in description: SystemDescription) -> [String] {
@@ -104,7 +113,7 @@ extension DataNode {
     let hosts =
       store.isInProcess && stores.contains(identical: store)
       ? readers.flatMap { $0.service?.places ?? [] } : []
-    let regions = (store.allRegions + hosts.map(\.region)).filter {
+    let regions = (store.dataRegions + hosts.map(\.region)).filter {
       graph.description.topology?.value.regions[$0]?.value.kind == nil
     }
     guard (regions + backups).allSatisfy(homes.contains) else { return true }

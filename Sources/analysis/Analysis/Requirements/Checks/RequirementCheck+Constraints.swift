@@ -210,7 +210,9 @@ extension RequirementCheck {
   private func regions(of part: ComponentNode, outside allowed: [String]) -> [String] {
     let store = part as? StoreNode
     let places =
-      (store?.value.replicas.values.map(\.place.value) ?? part.places)
+      (store?.value.replicas.values.map(\.place.value).filter {
+        store?.dataRegions.contains($0.region) == true
+      } ?? part.places)
       + (store?.value.backups?.value.at.values ?? [])
     return unique(places.map(\.region)).filter {
       !allowed.contains($0)
