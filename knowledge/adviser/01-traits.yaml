@@ -148,7 +148,7 @@
         write.appends && !(write.item.class == 'telemetry' && write.item.count > 0.0 && write.item.retention == 0.0) ? 'append' :
         write.item in write.operation.reads ? 'modify' :
         write.update != 'unknown' ? 'overwrite' :
-        intersects(write.item.invariants, ['unique', 'sequential-id']) ? 'append' :
+        intersects(write.item.invariants, ['unique', 'sequential-id']) && write.item.class != 'collaborative-document' ? 'append' :
         write.item.type == 'counter' || write.item.class in ['counter', 'money', 'inventory'] ||
         intersects(write.item.invariants, ['non-negative', 'upper-bound']) ? 'adjust' : 'overwrite'
 

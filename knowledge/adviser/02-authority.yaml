@@ -89,7 +89,7 @@
       means: It is a key-value workload in one region that must accept writes on each side of a partition.
       is:
         - "!system.multi_region && item.mergeable && item.writers.all(o, size(o.writes) == 1 && o.ordering != 'per-key')"
-        - item.writers.exists(o, o.continues && size(o.edges) == 0)
+        - item.writers.exists(o, o.continues && size(o.edges) == 0) && item.updates.all(w, w.guard == 'unknown')
         - item.beyond_one_leader || item.write_rate >= 1000.0 || size(system.items) == 1
     copies:
       means: Its replicas, if no trusted leader orders its writes.
@@ -175,8 +175,8 @@
         - item.operations.all(o, !o.isolated || o.items.exists(i, !i.large))
       implements: [survive, data_loss, tolerate_faults]
       gap:
-        - if: item.writers.exists(o, o.writes.exists(i, !i.large))
-          say: A file of {subject} and its row do not commit together, so a crash can leave an unreferenced file.
+        - if: &with_row item.writers.exists(o, o.writes.exists(i, !i.large || i.strict))
+          say: A file of {subject} and its row do not commit together, so a failure can leave an unreferenced file.
       answer: Immutable files in a replicated object store
       because:
         - {if: "item.class == 'blob' || item.type == 'blob'", say: blobs}
@@ -195,7 +195,8 @@
       edits:
         - set: {stores: {"+{item.group.items[0]}-db": {product: object-store, role: blob}}}
       admits:
-        - half-done-operation-forgotten: &with_row item.writers.exists(o, o.writes.exists(i, !i.large))
+        - half-done-operation-forgotten: *with_row
+          atomicity: *with_row
           atomicity-not-met: *with_row
           all-or-nothing-over-several-stores: *with_row
           convergence: *with_row
@@ -208,7 +209,7 @@
         - size(item.writers) > 0 && !item.is_table && !item.strict && !item.large && !item.written_offline && !system.byzantine
         - item.retention == 0.0 && !item.has_transitions && item.writers.all(o, o.trigger != 'poll')
         - item.writers.all(o, !o.strong && size(o.writes) == 1 && size(o.events) == 0 && !o.exactly_once)
-        - item.writers.all(o, !o.background || size(o.calls) == 0 || item.has_source)
+        - "!item.precious && item.updates.all(w, w.guard == 'unknown') && (item.has_source || item.writers.all(o, o.calls.all(c, c.has_effect == 'no')))"
         - any:
             - item.has_loss_limit && !finite(item.loss) && !item.appended
             - >-
@@ -523,6 +524,7 @@
           failure-not-survived: item.survive_level == 3.0
           recovery-time-not-met: item.survive_level == 3.0
           stopped-by-a-loss-to-be-survived: item.survive_level == 3.0
+          all-copies-in-one-zone: item.survive_level == 3.0
       sources: [{cite: bailis15}]
 
     - id: escrow
@@ -549,7 +551,7 @@
       test: Spend in all regions during a partition, and check the total against the limit.
       edits:
         - set: {data: {"{item}": {escrow: "true", written_in: "{item.group.regions}"}}}
-      admits: [inferred-model-not-provided, *region_lost]
+      admits: [inferred-model-not-provided, staleness-bound-not-met, *region_lost]
       sources: [{cite: escrow86}, {cite: balegas15}]
 
     - id: leaderless
@@ -620,7 +622,7 @@
         - regions: "item == item.group.items[0] ? item.group.regions : []"
           add: {stores: {"+{item.group.items[0]}-db": {replicas: [{place: "{each}", role: leader}]}}}
         - set: {data: {"{item}": {written_in: "{item.group.regions}"}}}
-      admits: [multi-leader-loses-unsent-writes, {data-loss-not-met: item.loss > 0.0 && item.loss < system.outage}]
+      admits: [multi-leader-loses-unsent-writes, no-loss-while-cut-off, {data-loss-not-met: item.loss > 0.0 && item.loss < system.outage}]
       sources: [{cite: klep17}, {cite: shapiro11}]
 
 - subject: item
@@ -678,7 +680,7 @@
 - note: overwritten-share
   question: replication
   subject: item
-  for: item.authority in ['escrow', 'local-share'] && (item.replaced || item.writers.exists(o, item in o.reads))
+  for: item.authority in ['escrow', 'local-share'] && (item.replaced || item.writers.exists(o, item in o.reads || item.authority == 'local-share' && !o.must_work_offline))
   gap: An overwrite of {subject} can erase another location's change, so change a share only by increments and decrements.
   admits: [no-lost-update]
   sources: [{cite: escrow86}]
@@ -714,8 +716,8 @@
 
 - note: too-few-parties
   question: replication
-  subject: item
-  for: item.authority == 'bft' && double(size(system.allowed_regions)) < system.replicas
+  subject: system
+  for: system.items.exists(i, i.authority == 'bft') && double(size(system.allowed_regions)) < system.replicas
   gap: >-
     With f = {system.liars}, consensus needs {system.replicas} independent replicas, and the spec allows fewer regions. A party, a region
     or a zone that runs two replicas counts as two faults.

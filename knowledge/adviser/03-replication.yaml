@@ -195,7 +195,7 @@
             to run alone while the other is down.
         - if: group.leader.zones < 2.0
           also: Run two standbys on other machines, either of which may acknowledge.
-        - also: Use existing failover tooling that fences the old leader, and promotes only a standby known to have every commit.
+        - also: Use failover tooling that fences the old leader, and promotes only a standby with every commit.
       fork:
         ask: Is it enough for {subject} to tolerate one failed replica?
         if_yes: [{operations: group.operations, set: {operations: {"{each}": {requirements: {tolerate_faults: "1"}}}}}]
@@ -210,7 +210,7 @@
         - say: Writes to {subject} pause during a failover, and one that times out may still have committed.
       failures:
         leader: The standby of {subject} takes over with every acknowledged write. Writes pause meanwhile.
-      test: Cut off the leader under load, check that no acknowledged write is lost, and time the recovery.
+      test: Isolate the leader under load, check for lost writes, and time the recovery.
       edits:
         - set:
             stores:
@@ -242,7 +242,7 @@
       failures:
         leader: Any {group.quorum} voters of {subject} elect another, and no acknowledged write is lost.
         new-node: It catches up as a non-voter. Change one voter at a time.
-      test: Isolate the leader under load, check that no acknowledged write is lost, and time the recovery.
+      test: Isolate the leader under load, check for lost writes, and time the recovery.
       edits:
         - set:
             stores:
@@ -379,7 +379,7 @@
       failures:
         leader: Any {group.quorum} voters of {subject} elect another, and no acknowledged write is lost.
         new-node: It catches up as a non-voter. Change one voter at a time.
-      test: Isolate the leader's region under load, check that no acknowledged write is lost, and time the recovery.
+      test: Isolate the leader's region under load, check for lost writes, and time the recovery.
       edits:
         - set:
             stores:
@@ -427,6 +427,7 @@
           current-read-from-unconfirmed-copy: *needs_history
           partition-behavior-not-met: group.operations.exists(o, o.on_partition == 'refuse')
           invariant-not-met: *needs_history
+          invariant-needs-one-decision: *needs_history
           exactly-once-not-met: *needs_history
           atomicity-not-met: *needs_history
       sources: [{cite: patroni-multi-dc}]
@@ -485,8 +486,8 @@
   failures:
     slow-node:
       - {if: "group.replication == 'two-regions' && !group.automatic", say: Commits block until an operator fences the stalled region.}
-      - say: A leader of {subject} that stalls for {time(group.suspect_after)} is replaced, and can then no longer commit.
-    restart: Each node recovers from its log, and the most advanced one leads.
+      - say: A leader of {subject} that stalls for {time(group.suspect_after)} is fenced and replaced.
+    restart: Nodes replay their logs, and the most advanced one leads.
   sources: [{cite: ct96}, {cite: raft14}]
 
 - note: recovery-too-fast
@@ -637,7 +638,7 @@
   question: replication
   subject: system
   for: system.items.exists(i, i.primary || i.authority == 'file')
-  step: "**Keep isolated, monitored backups** with point-in-time recovery."
+  step: "**Keep isolated, monitored daily backups** with point-in-time recovery."
   sources: [{cite: pg-archive}]
 
 - note: power-loss

@@ -36,7 +36,7 @@
       failures:
         duplicate: A record with a known ID changes nothing.
       edits:
-        - set: {data: {"{item}": {conflict: merge}}}
+        - replace: {data: {"{item}": {conflict: merge, type: "{item.type == 'register' ? 'log' : ''}"}}}
       sources: [{cite: shapiro11}]
 
     - id: maximum
@@ -111,9 +111,7 @@
       failures:
         duplicate: Merging the same state twice changes nothing.
       edits:
-        - set: {data: {"{item}": {conflict: merge}}}
-        - if: item.type == 'register'
-          replace: {data: {"{item}": {type: counter}}}
+        - replace: {data: {"{item}": {conflict: merge, type: "{item.type == 'register' ? 'counter' : ''}"}}}
       sources: [{cite: shapiro11}]
 
     - id: set
@@ -127,9 +125,7 @@
       step: >-
         **Make {subject} an observed-remove set.** Each addition has a unique tag, and a removal deletes only the tags that it has seen.
       edits:
-        - set: {data: {"{item}": {conflict: merge}}}
-        - if: item.type == 'register'
-          replace: {data: {"{item}": {type: set}}}
+        - replace: {data: {"{item}": {conflict: merge, type: "{item.type == 'register' ? 'set' : ''}"}}}
       sources: [{cite: shapiro11}, {cite: bieniusa12}]
 
     - id: sequence
@@ -144,9 +140,7 @@
         **Merge {subject} with a sequence CRDT from an existing library,** exchanging edits instead of whole values. If entries move, it
         needs a move operation.
       edits:
-        - set: {data: {"{item}": {conflict: merge}}}
-        - if: item.type == 'register'
-          replace: {data: {"{item}": {type: sequence}}}
+        - replace: {data: {"{item}": {conflict: merge, type: "{item.type == 'register' ? 'sequence' : ''}"}}}
       sources: [{cite: roh11}, {cite: yjs}]
 
     - id: fields
@@ -161,9 +155,7 @@
         **Merge {subject} field by field,** with an existing library. Use a sequence CRDT for text. For any other field, keep both
         concurrent values, and show the same one on every replica until a user chooses.
       edits:
-        - set: {data: {"{item}": {conflict: merge}}}
-        - if: item.type == 'register'
-          replace: {data: {"{item}": {type: map}}}
+        - replace: {data: {"{item}": {conflict: merge, type: "{item.type == 'register' ? 'map' : ''}"}}}
       sources: [{cite: klep17j}, {cite: automerge}]
 
     - id: siblings

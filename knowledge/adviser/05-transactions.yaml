@@ -240,7 +240,7 @@
       is:
         - operation.steps.all(c, c.own) && size(merged(operation.steps.map(c, c.service.regions))) <= 1
         - size(operation.steps) + size(operation.own_writes) > 1 && !operation.offline
-        - merged([operation.local_writes] + operation.steps.map(c, c.items) + system.operations.filter(o, operation in o.callers).map(o, o.items)).all(i, 'transactions' in i.provided)
+        - merged([operation.local_writes] + operation.steps.map(c, c.items) + system.operations.filter(o, operation.steps.exists(c, c.service in o.services)).map(o, o.items)).all(i, 'transactions' in i.provided)
     holds_expire:
       means: What it reserves can expire, or be released by a job.
       is: >-
@@ -518,6 +518,7 @@
           retriable-step-not-idempotent: *unaccepted
           once-per-entity: *unaccepted
           exactly-once-not-met: *unaccepted
+          invariant-not-met: call.service.idempotency_keys == 'no' && !call.tolerates_duplicate && !call.operation.harmless && call.operation.writes.exists(i, intersects(i.invariants, ['balanced', 'sum-preserved']))
       sources: [{cite: helland09}]
 
     - id: reconcile
@@ -749,7 +750,7 @@
     - write.operation.designed && write.item.primary && write.kind != 'delete' && write.item.updates.exists(w, w.kind == 'delete')
     - >-
       write.operation.transaction in ['intent', 'saga'] || write.operation.writes.exists(i, i.authority == 'file') ||
-      write.operation.trigger != 'request' && write.item.exclusive
+      write.operation.trigger != 'request' && write.item.strict
     - write.kind == 'append' || !write.changes_state
   gap: A slow run of {subject} can recreate a row of {write.item} that was deleted meanwhile. Keep a tombstone, or never reuse an ID.
   admits: [no-resurrection]
@@ -814,7 +815,7 @@
       lead: Publish the events of {subject} through an outbox.
       why: Publishing after the commit would lose the event in a crash, and publishing before it could announce a write that rolls back.
       step: >-
-        **In {subject}, write the event to an outbox** in the transaction that completes the operation at the server. A relay delivers it
+        **In {subject}, write the event to an outbox** in the server's final transaction. A relay delivers it
         at least once.
       failures:
         lost-message: The event stays in the outbox until it is acknowledged.

@@ -125,7 +125,7 @@
       also: Enforce references with a foreign key.
   test: Run {subject} many times at once on one item, and check the invariants of {write.item}.
   edits:
-    - if: "'sequential-id' in write.item.invariants && write.operation.items.all(i, 'conditional-writes' in i.provided)"
+    - if: "'sequential-id' in write.item.invariants && write.item.class != 'collaborative-document' && write.operation.items.all(i, 'conditional-writes' in i.provided)"
       set: {operations: {"{write.operation}": {guard: row-lock}}}
     - set: {operations: {"{write.operation}": {writes: {"{write.item}": {guard: row-lock}}}}}
   sources: [{cite: bailis15}]
@@ -137,7 +137,7 @@
   needs: [conditional-writes]
   rank: 43
   lead: Change the status of {write.item} only by a conditional update.
-  step: "**In {subject}, change the status of {write.item} only from a status that allows it,** by a conditional update, and act only if a row changed."
+  step: "**In {subject}, change the status of {write.item} only from an allowed one,** by a conditional update, and act only if a row changed."
   test: Race {subject} against the other changes to one row of {write.item}, and check that only one wins.
   edits:
     - if: write.kind != 'modify'
@@ -165,7 +165,7 @@
       say: >-
         **In {subject}, have each key's leader read and write {write.item} as one step,** one request at a time. A version check would keep
         failing on a busy key.
-    - say: "**In {subject}, update an existing row of {write.item} only if its version is still the one that was read,** and otherwise read it again."
+    - say: "**In {subject}, update an existing row of {write.item} only if its version is unchanged,** and otherwise reread it."
   gap:
     - if: write.guard != 'serializable' && !write.item.exclusive
       say: >-
@@ -175,7 +175,9 @@
       also: That works only within one partition, so partition by the unique key (for two parties, the sorted pair).
   test: Run {subject} many times at once on one item, and check that no update is lost.
   edits:
-    - set: {operations: {"{write.operation}": {writes: {"{write.item}": {guard: "{write.kind == 'modify' ? 'version' : 'compare-and-set'}"}}}}}
+    - if: write.kind == 'overwrite' && write.guard == 'unknown'
+      replace: {operations: {"{write.operation}": {writes: {"{write.item}": {guard: compare-and-set}}}}}
+    - set: {operations: {"{write.operation}": {writes: {"{write.item}": {guard: version}}}}}
   sources: [{cite: berenson95}]
 
 - note: state-check-guard
@@ -213,7 +215,9 @@
 - note: serializable-isolation
   question: transactions
   subject: operation
-  for: operation.designed && (operation.serializable || operation.updates.exists(w, w.guard == 'serializable')) && size(operation.items) > 0 && !operation.offline
+  for: >-
+    operation.designed && (operation.serializable || operation.updates.exists(w, w.guard == 'serializable')) && size(operation.items) > 0 &&
+    (!operation.offline || operation.writes.exists(i, i.authority == 'server-confirms'))
   needs: [conditional-writes]
   rank: 49
   lead: Run {subject} at serializable isolation, which prevents write skew.
@@ -233,7 +237,7 @@
     - set:
         operations:
           "{write.operation}":
-            verified_by: "{write.operation.calls.exists(c, c.service.external) ? 'signature' : ''}"
+            verified_by: "{write.operation.calls.exists(c, c.service.external) ? 'signature' : 'replicas'}"
             isolation: "{write.operation.isolated ? write.operation.model : ''}"
             writes: {"{write.item}": {guard: single-writer, from: "{write.prior_states}"}}
 
@@ -456,8 +460,8 @@
         - if: &per_region "!operation.offline && operation.writes.exists(i, i.authority in ['multi-leader', 'escrow'])"
           say: A retry of {subject} in another region is not recognized until the regions have exchanged keys.
       failures:
-        duplicate: A repeat of {subject} finds the stored key, and starts no new work.
-      test: Send one request to {subject} twice at the same time, and check that it takes effect once.
+        duplicate: A repeat of {subject} finds its key, and does nothing new.
+      test: Send one request to {subject} twice at once, and check that it takes effect once.
       edits:
         - set: {operations: {"{operation}": {idempotency_key: request-id}}}
         - items: "operation.trigger == 'webhook' ? operation.writes.filter(i, i.authority == 'derived' && !i.appended && !i.counted) : []"

@@ -234,7 +234,7 @@
       failures:
         partition:
           - if: "!system.byzantine && !operation.offline"
-            say: Only the side that keeps the leader, or may elect a new one, runs {subject}.
+            say: Only the side that keeps or elects the leader runs {subject}.
       sources: [{cite: gl02}, {cite: gl12}]
 
     - id: home
@@ -322,6 +322,10 @@
   subject: operation
   for: operation.partition in ['merge', 'home'] && operation.copies_reference_data
   step: "**In {subject}, read {operation.reference_data} from an asynchronous copy in each region,** even during a partition."
+  gap:
+    - if: &reads_own operation.reference_data.exists(i, i.class == 'session' || size(i.writers) > 0 && i.class in ['preferences', 'feed', 'money'])
+      say: In {subject}, users may not see their own last change to {operation.reference_data}.
+  admits: [{own-edit-vanishes: *reads_own}]
   edits:
     - set: {operations: {"{operation}": {reads_from: nearest}}}
   sources: [{cite: terry13}]
@@ -335,7 +339,7 @@
   step:
     - say: "**Check the age of the copy in {subject}.** Each copy tracks how far it reflects its source."
     - if: "!operation.continues"
-      also: Beyond the bound, reject the read, or use the source if it can take the load.
+      also: Beyond the bound, reject the read, or use the source if load allows.
     - if: operation.led_groups.exists(g, g.fails_over && g.suspect_after > operation.staleness)
       also: A failover takes longer than the bound.
   gap:
@@ -429,6 +433,20 @@
   gives_up: [on_partition]
   rank: 83
   conflict: "**`written_in` against `on_partition: continue` for {subject}.** Some of its clients are in a region that may not write. Add that region."
+
+- note: reference-data-against-partition
+  question: partitions
+  subject: operation
+  for:
+    - operation.continues && operation.partition == 'merge' && !operation.copies_reference_data && !operation.copy_barred
+    - operation.reference_data.exists(i, operation.entries.exists(r, r != i.group.leader))
+  gives_up: [on_partition]
+  rank: 83
+  conflict: >-
+    **Consistency against `on_partition: continue` for {subject}.** It reads {operation.reference_data} at the leader, which a partition
+    can cut off. To continue, accept an old copy.
+  admits: [requirements-contradict]
+  sources: [{cite: gl02}]
 
 - note: callee-in-partition
   question: partitions

@@ -180,7 +180,7 @@
   question: detection
   subject: operation
   for: operation.background && finite(operation.deadline)
-  step: "**Alert from outside when work of {subject} nears its deadline,** also if no run has started or a call was set aside."
+  step: "**Alert from outside when a deadline of {subject} nears,** even for unstarted or set-aside work."
   sources: [{cite: awsbacklog}]
 
 - subject: call

@@ -5,7 +5,7 @@
     hot_rate:
       means: The writes and the locking reads per second of its busiest key.
       type: number
-      is: "(item.write_rate + sum(item.readers.filter(o, size(o.writes) > 0 && item in o.state_reads && !(item in o.writes)).map(o, o.run_rate))) * (item.hottest_share > 0.0 ? item.hottest_share : item.count > 0.0 && !item.updates.all(w, w.appends || w.update == 'append') ? 1.0 / item.count : 0.0)"
+      is: "(item.write_rate + sum(item.readers.filter(o, size(o.writes) > 0 && item in o.state_reads && !(item in o.writes)).map(o, o.run_rate))) * (item.hottest_share > 0.0 ? item.hottest_share : item.count == 1.0 || item.count > 0.0 && !item.updates.all(w, w.appends || w.update == 'append') ? 1.0 / item.count : 0.0)"
     key_limit:
       means: The updates per second that one row can take. Each holds its lock for a commit, which takes 150 ms at an unknown distance.
       type: number
@@ -37,8 +37,8 @@
   gap:
     - if: item.authority in ['leader', 'home', 'multi-leader'] && !item.writers.exists(o, o.spans_partitions)
       say: >-
-        For {subject}, each answer holds within one partition. Give rows that commit together the same partition key, with their
-        idempotency keys and outbox records; otherwise, the commit needs two phases.
+        For {subject}, each answer holds within one partition. Give rows that commit together, including idempotency keys and
+        outbox records, one partition key, or the commit needs two phases.
     - if: "'unique' in item.invariants"
       also: >-
         A unique constraint also holds only within one partition. If the unique value does not determine the partition, claim it first in a
@@ -118,7 +118,7 @@
   for:
     - service.quota > 0.0 && service.demand <= service.quota * max_of([1.0, service.destinations])
     - >-
-      sum(service.operations.map(o, max_of([o.rate, o.fed_rate, o.duration > 0.0 && o.fan_out > 1.0 ? 1.0 : 0.0]) * max_of([1.0, o.fan_out]))) > service.quota * max_of([1.0, service.destinations])
+      sum(service.operations.map(o, max_of([o.rate, o.fed_rate, o.trigger == 'schedule' && o.fan_out > 1.0 ? 1.0 : 0.0]) * max_of([1.0, o.fan_out]))) > service.quota * max_of([1.0, service.destinations])
   gap: At the peak, the calls to {subject} exceed its quota of {rate(service.quota)}, so they must wait, and can miss a deadline.
   admits: [rate-limit-exceeded, deadline-missed, backlog-without-deadline]
 
@@ -178,7 +178,7 @@
     serial_share:
       means: The largest share of its events that one worker must process in order.
       type: number
-      is: "operation.ordering == 'total' ? 1.0 : max_of(merged([operation.writes] + operation.producers.map(p, p.writes)).map(i, i.hottest_share))"
+      is: "operation.ordering == 'total' ? 1.0 : max_of(merged([operation.items] + operation.producers.map(p, p.items) + operation.writes.map(i, i.sources)).map(i, i.hottest_share))"
     message_rate:
       means: The events and the queued calls that it sends per second.
       type: number

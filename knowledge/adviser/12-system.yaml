@@ -55,14 +55,14 @@
     - if: system.items.exists(i, size(i.invariants) == 0 && (i.bounded || i.exclusive))
       also: For {system.items.filter(i, size(i.invariants) == 0 && (i.bounded || i.exclusive))}, an invariant is assumed from the `class`.
     - if: system.operations.exists(o, size(o.assumed_clients) > 1)
-      also: Where an operation has no `from`, clients are assumed in every region.
+      also: Without `from`, clients are assumed in every region.
   why:
     - if: system.locks.all(l, l.election == 'unneeded')
-      also: The application needs no leader election, because no work needs a single runner.
+      also: No work needs a single runner, or an election.
     - if: "!system.items.exists(i, i.merges || i.at_edge || i.shared || i.class in ['content', 'collaborative-document'] && i.type in ['log', 'sequence'])"
-      also: No CRDT is needed, because no concurrent writes are merged.
+      also: Nothing is merged, so no CRDT is needed.
   leaves:
-    - say: This analysis estimates no latency, availability or price, and leaves products, storage layout, caching and domain algorithms to you.
+    - say: "Not covered: estimates of latency, availability and price; products, storage layout, caching and domain algorithms."
     - if: system.stated_bytes > system.leader_bytes && !system.items.exists(i, i.beyond_one_leader || i.large)
       also: The stated {volume(system.stated_bytes)} exceed one leader; give each item's `size` to see which to partition.
   admits:
@@ -114,8 +114,8 @@
   for: system.is_small
   figures: [write_rate]
   cost: >-
-    The writes total {system.write_rate < 1.0 ? 'less than 1/s' : rate(system.write_rate)}, so one database is enough, and any outbox or queue can be a table in it. Revisit this near
-    {rate(system.leader_rate)}, or when a region failure must be survived.
+    The writes total {system.write_rate < 1.0 ? 'less than 1/s' : rate(system.write_rate)}, so one database is enough, with any queue as a table. Revisit this near
+    {rate(system.leader_rate)}, or to survive a region failure.
 
 - note: skills
   subject: system

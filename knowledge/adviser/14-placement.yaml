@@ -21,7 +21,8 @@
       is: >-
         size(system.brokers) == 0 && (system.is_small || system.byzantine || system.has_few_events) &&
         system.operations.all(o, size(o.events) == 0 || size(o.writes) == 0 || o.writes.exists(i, i.authority != 'file')) ?
-        system.groups.filter(g, g.scheme in ['leader', 'bft']).map(g, g.items[0]) : []
+        system.groups.filter(g, g.scheme == 'bft' || g.scheme == 'leader' && size(g.operations) > 0 && (g.across_regions || !system.regional) &&
+        (g.replication != 'one-node' || system.operations.all(o, size(o.consumed) + size(o.events) == 0 || o in g.operations || !o.states_data_loss && !o.must_stay_up))).map(g, g.items[0]) : []
 
 - subject: group
   traits:

@@ -28,7 +28,7 @@
     direct_calls:
       means: The calls that it makes itself.
       type: calls
-      is: operation.calls.filter(c, !(c in operation.sent_later) && !(c in operation.queued_steps))
+      is: operation.calls.filter(c, !(c in operation.sent_later) && !(c in operation.queued_steps) && !(operation.runs_at_edge && c.items.exists(i, i in operation.writes)))
     missed_events:
       means: The events from which data is derived that depends on its writes.
       type: names
@@ -37,7 +37,7 @@
     awaited:
       means: The steps of a saga or a recorded intent that it calls itself.
       type: calls
-      is: "operation.transaction in ['intent', 'saga'] && size(operation.queued_steps) == 0 ? operation.steps : []"
+      is: "operation.transaction in ['intent', 'saga'] ? operation.steps.filter(c, c in operation.direct_calls) : []"
     files:
       means: The files that it writes.
       type: items
@@ -60,7 +60,9 @@
       is: merged([operation.advanced, operation.polled, operation.held.filter(i, i.has_states), operation.state_reads])
     is_recorded:
       means: It records its progress, so that a worker can resume it.
-      is: size(operation.awaited) > 0 || size(operation.waits_for) > 0 && size(operation.files) > 0 || operation.direct_calls.exists(c, c.outcome in ['look-up', 'reconcile'])
+      is: >-
+        size(operation.waits_for) > 0 && (operation.transaction in ['intent', 'saga'] || size(operation.files) > 0) ||
+        size(operation.awaited) > 0 || operation.direct_calls.exists(c, c.outcome in ['look-up', 'reconcile'])
     has_steps:
       means: Its protocol has several commits or calls, whose order the spec leaves open.
       is:
@@ -167,7 +169,11 @@
 
 - note: owner-operation
   subject: call
-  for: call.purpose == 'participant' && call.items.exists(i, i in call.operation.delegated_writes)
+  # Without an operation of its own, a call would be taken to invoke those that are added for other calls.
+  for:
+    - call.purpose == 'participant' && !system.operations.exists(o, call.service in o.services) || call.items.exists(i, i in call.operation.delegated_writes)
+    - system.operations.exists(o, o.delegated_writes.exists(i, call.service in i.owners))
+    - call in call.operation.direct_calls + call.operation.queued_steps
   edits:
     - set:
         operations:
@@ -188,9 +194,9 @@
       move:
         from: [operations, "{call.operation}", reads, "{each}"]
         to: [operations, "+{call.operation}-at-{call.service}", reads, "{each}"]
-    - names: "size(call.operation.own_writes) == 0 && call.is_last ? merged([call.operation.events, call.operation.missed_events]) : []"
+    - names: "size(call.operation.own_writes) == 0 && call.is_last && size(call.items) > 0 ? merged([call.operation.events, call.operation.missed_events]) : []"
       move: {from: [operations, "{call.operation}", publishes, "{each}"], to: [operations, "+{call.operation}-at-{call.service}", publishes, "{each}"]}
-    - calls: "size(call.operation.own_writes) == 0 && call.is_last ? call.operation.sent_later : []"
+    - calls: "size(call.operation.own_writes) == 0 && call.is_last && size(call.items) > 0 ? call.operation.sent_later : []"
       move:
         from: [operations, "{call.operation}", publishes, "+{call.operation}-to-{each}"]
         to: [operations, "+{call.operation}-at-{call.service}", publishes, "+{call.operation}-to-{each}"]
@@ -205,10 +211,18 @@
 - note: remote-queue
   subject: operation
   for:
-    - operation.offline || operation.continues && operation.partition != 'refuse' && size(operation.entries) > 1
-    - size(operation.sent_later + operation.queued_steps) + size(operation.events) > 0 && !operation.writes.exists(i, i.primary)
-  gap: In a partition, {subject} cannot reach a remote broker. Queue its messages locally.
-  admits: [unavailable-in-a-partition]
+    - operation.offline || operation.continues && operation.partition != 'refuse' && system.multi_region
+    - size(operation.sent_later + operation.steps) + size(operation.events) > 0 && !operation.writes.exists(i, i.primary)
+  gap: In a partition, {subject} cannot store its messages or pending calls remotely. Queue them locally.
+  admits: [unavailable-in-a-partition, requirements-contradict]
+
+- note: shared-steps
+  subject: operation
+  for: size(operation.awaited) > 1 && size(operation.advanced) == 0 && size(operation.keyed_rows) > 0 && !operation.goes_forward
+  gap: >-
+    Two runs of {subject} for one row of {operation.keyed_rows[0]} share their calls, so the undo of one can remove what the other relies
+    on. Allow one run for each row at a time.
+  admits: [atomicity]
 
 - note: participant-key
   subject: call
@@ -281,6 +295,14 @@
                 lookup: "{call.purpose == 'read' ? 'true' : ''}"
                 on_timeout: "{call.on_timeout}"
 
+- note: declared-delivery
+  subject: call
+  for: call.operation.designed && size(call.steps) > 0 && call.purpose == 'delivery' && call.is_optional
+  edits:
+    - names: call.steps
+      replace: {operations: {"{call.operation}": {steps: [{do: "{each}", on_error: "~", retriable: "true"}]}}}
+    - set: {operations: {"{call.operation}": {progress: durable}}}
+
 - note: progress
   subject: operation
   for: operation.designed && operation.is_recorded
@@ -288,7 +310,7 @@
     - set: {operations: {"{operation}": {progress: durable, idempotency_key: request-id}}}
     - if: size(operation.awaited) > 0
       set: {operations: {"{operation}": {coordinated_by: saga-orchestration}}}
-    - if: size(operation.idempotency_keys) == 0 && (size(operation.advanced + operation.polled) > 0 || size(operation.awaited) > 1 && size(operation.keyed_rows) > 0)
+    - if: size(operation.idempotency_keys) == 0 && size(operation.advanced + operation.polled) > 0
       replace: {operations: {"{operation}": {idempotency_key: {name: row-id, per: "{operation.keyed_rows[0]}"}}}}
     - names: operation.early_commits
       set: {operations: {"{operation}": {steps: [{do: "{each}", undo: release}]}}}
@@ -315,7 +337,7 @@
       is: merged([lock.items.filter(i, i.primary).map(i, i.group.items[0])])
     in_database:
       means: Its row is in the database that it protects.
-      is: lock.election != 'consensus-lease' && size(lock.databases) == 1
+      is: lock.election != 'consensus-lease' && size(lock.databases) == 1 && lock.databases[0].scheme != 'multi-leader'
 
 - note: lock-entry
   subject: lock

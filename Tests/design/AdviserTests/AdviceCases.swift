@@ -130,10 +130,19 @@ struct AdviceCases {
       edit: {from: [us, ship], writes: [guests], requirements: {on_partition: continue}}
     """)
 
+  private static let quotas = spec(
+    regions: "us: {zones: [a, b, c]}, eu: {zones: [a, b, c]}",
+    """
+    data: {quotas: {invariants: [non-negative]}, plans: {class: coordination}}
+    operations:
+      use: {from: [us, eu], reads: [plans], writes: [quotas], requirements: {on_partition: continue}}
+      change: {from: [us], writes: [plans]}
+    """)
+
   /// Shapes that the generator produces too rarely, or never.
   static let rareShapes = [
     identifiers, booking, highScores, survey, inspections, contacts, refunds, trip, transfers,
-    consortium, ship, controller,
+    consortium, ship, controller, quotas,
     spec("operations: {idle: {}}"),
   ]
 
