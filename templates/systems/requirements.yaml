@@ -1,5 +1,5 @@
-# A new system, described only by what it must do. `dsdesign analyze` proposes an architecture for it, and
-# `dsdesign design` prints the complete spec.
+# A new system, described only by what it must do. `dsdesign analyze` gives advice for it, and
+# `dsdesign design` writes that advice as a complete spec.
 dsdesign: 1
 system:
   name: Ticket sales
@@ -7,7 +7,7 @@ system:
   stage: greenfield
   scale: {peak_rate: 5k/s, data_size: 200GB, growth: 1.5x/year}
 
-# If requirements conflict, the design gives up the last of these first.
+# If requirements conflict, the advice keeps correctness, unless availability or latency comes before it.
 priorities: [correctness, availability, simplicity, latency]
 team: {engineers: 8, operators: 1, skills: {postgresql: working, saga: none}}
 requirements: {availability: 99.9%, data_loss: none, survive: zone}
