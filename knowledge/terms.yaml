@@ -17,7 +17,7 @@ backoff:
   means: >-
     Waiting longer before each retry, usually twice as long, up to a cap. Without jitter, clients that failed together
     wait the same time and retry together.
-  see: [jitter, retry-budget]
+  see: [jitter, retry-budget, retries]
   sources: [{cite: awsjit}]
 byzantine-fault:
   means: >-
@@ -30,7 +30,7 @@ calm:
     Consistency As Logical Monotonicity: a program has a consistent, coordination-free distributed implementation if and
     only if it is monotonic, meaning that more input never retracts an output. Negation, final counts and sealing
     require coordination.
-  see: [invariant-confluence]
+  see: [invariant-confluence, pacelc]
   sources: [{cite: ha20}, {cite: ameloot13}]
 causal-order:
   means: "If one event could have influenced another, every observer sees them in that order. Events that could not have influenced each other are concurrent and may be seen in any order."
@@ -80,7 +80,7 @@ dead-letter:
   means: >-
     The destination for a message that has used up its delivery attempts. Without an alert and a way to replay, it only
     delays message loss.
-  see: [poison-message]
+  see: [poison-message, dead-letter-queue]
   sources: [{cite: klep17}]
 dual-write:
   means: >-
@@ -98,13 +98,13 @@ escrow:
   means: >-
     Dividing a bounded quantity into shares for the sites that spend it. A site needs to coordinate only when its share
     is used up.
-  see: [transaction-pattern/escrow]
+  see: [transaction-pattern/escrow, pacelc]
   sources: [{cite: escrow86}, {cite: balegas15}]
 exactly-once-effect:
   means: >-
     At-least-once delivery combined with processing that detects duplicates. Delivery itself cannot be exactly-once if
     messages can be lost and nodes can fail.
-  see: [idempotency-key, inbox]
+  see: [idempotency-key, inbox, exactly-once]
   sources: [{cite: helland07}, {cite: klep17}]
 failure-domain:
   means: >-
@@ -126,7 +126,7 @@ gray-failure:
   sources: [{cite: huang17}]
 head-of-line-blocking:
   means: One slow or failing item blocks everything behind it in an ordered queue.
-  see: [poison-message]
+  see: [poison-message, dead-letter-queue]
   sources: [{cite: klep17}]
 health-check-depth:
   means: >-
@@ -139,6 +139,7 @@ hedged-request:
   means: >-
     Sending a second request to another replica when the first is slower than usual (say, the 95th percentile), and
     using the first response. Use it only for reads or idempotent work, and within a budget.
+  see: [timeouts]
   sources: [{cite: dean13}]
 idempotency-key:
   means: >-
@@ -148,12 +149,13 @@ idempotency-key:
   sources: [{cite: helland07}]
 inbox:
   means: A table of processed message IDs, unique per consumer and written in the same transaction as the effect.
+  see: [idempotency]
   sources: [{cite: rich18}]
 invariant-confluence:
   means: >-
     An invariant can be preserved without coordination if and only if any two valid states derived from a common state
     merge into a valid state.
-  see: [calm]
+  see: [calm, pacelc]
   sources: [{cite: bailis15}]
 jitter:
   means: Randomizing a delay, so that clients that failed together do not retry together.
@@ -169,7 +171,7 @@ learner:
   means: >-
     A replica that receives the log but does not vote. It is used to catch up before becoming a voter, and to serve
     reads. Also called an observer or non-voting member.
-  see: [witness]
+  see: [witness, voter-placement]
   sources: [{cite: ongaro14}]
 linearization-point:
   means: "The instant between call and return at which an operation takes effect, if the object is linearizable."
@@ -198,12 +200,13 @@ pivot:
   sources: [{cite: rich18}]
 poison-pill:
   means: "A message that makes its consumer fail each time it is delivered."
-  see: [poison-message]
+  see: [poison-message, dead-letter-queue]
   sources: [{cite: klep17}]
 read-index:
   means: >-
     A leader confirms with a majority that it is still the leader before serving a read from its local state. This makes
     reads linearizable without writing to the log.
+  see: [linearizability]
   sources: [{cite: ongaro14}]
 recovery-objectives:
   means: >-
@@ -215,7 +218,7 @@ retry-budget:
   means: >-
     The maximum fraction of requests that may be retries, usually about 10%. Once it is exhausted, failures are returned
     to the caller, which keeps an overload from sustaining itself.
-  see: [metastable-failure]
+  see: [metastable-failure, retries]
   sources: [{cite: sre16, at: ch. 21}, {cite: bronson21}]
 scale-mismatch:
   means: >-
@@ -273,10 +276,11 @@ witness:
   means: >-
     A voter that stores no data. Two replicas plus a witness in a third location keep a quorum after one failure, but
     only the replicas count toward durability.
+  see: [voter-placement]
   sources: [{cite: paris86}]
 write-skew-term:
   means: >-
     Two transactions each read data that the other will write. Each finds that an invariant holds, but together they
     violate it. Snapshot isolation allows write skew; serializable isolation does not.
-  see: [write-skew]
+  see: [write-skew, concurrency-control]
   sources: [{cite: berenson95}]

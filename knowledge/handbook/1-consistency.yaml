@@ -68,6 +68,10 @@ pages:
       - >-
         Assigning each key a home region, or each region a share of the stock (escrow), avoids most cross-region round
         trips and preserves the invariant.
+      - A home region keeps a value unique only if the home follows from the value, and not from who claims it.
+      - >-
+        During a partition, you can accept a claim as pending, and confirm or reject it later. Money that is paid out
+        meanwhile can be lost, so limit the amount.
     costs: Coordination takes milliseconds across zones, and tens to hundreds of milliseconds across regions.
     measured: [schemes]
     used_by: >-
@@ -77,7 +81,7 @@ pages:
       Every response waits for a second region: dsdesign simulate playground.yaml --operation everywhere --protocol raft
       No response waits for another region: dsdesign simulate playground.yaml --operation everywhere --protocol multi-leader
     see: [cap-theorem, escrow]
-    sources: [{cite: abadi12}, {cite: bailis15}, {cite: ha20}]
+    sources: [{cite: abadi12}, {cite: bailis15}, {cite: ha20}, {cite: brewer12}, {cite: helland09}]
 
   - id: consistency-models
     title: Consistency models
@@ -265,7 +269,7 @@ pages:
 
   - id: replication-lag
     title: Replication lag and bounded staleness
-    words: [replica lag, stale reads, staleness, follower reads, read replica, consistent prefix, bounded staleness consistency, read-only replica]
+    words: [replica lag, stale reads, staleness, follower reads, read replica, consistent prefix, bounded staleness consistency, read-only replica, read path]
     linked: [replication lag, bounded staleness]
     is: >-
       A follower applies the leader's writes with a delay, so follower reads are stale. Bounded staleness guarantees
@@ -276,6 +280,10 @@ pages:
         (consistent prefix).
       - To bound staleness, the follower tracks the time up to which it has every write.
       - If it is too far behind, it rejects or forwards the read. Alternatively, the leader throttles writes.
+      - >-
+        To read its own writes, a client sends the log position of its last write. A lagging follower waits or forwards
+        the read.
+      - For the latest value, read from the leader, which must first confirm its leadership with a majority or a lease.
     take:
       - Reads outnumber writes or originate far from the leader, and you can specify the acceptable staleness.
     avoid:
@@ -291,8 +299,8 @@ pages:
       PostgreSQL and MySQL read replicas have no staleness bound by default. Spanner and Azure Cosmos DB offer one.
     run:
       How long a write takes to become visible in a leaderless store: dsdesign calc staleness -n 3 -r 1 -w 1 --fit lnkd-disk --compare
-    see: [session-guarantees, primary-backup]
-    sources: [{cite: terry13}, {cite: pbs12}, {cite: spanner-tb}, {cite: cosmos}]
+    see: [session-guarantees, linearizability, primary-backup]
+    sources: [{cite: terry13}, {cite: terry94}, {cite: ongaro14, at: "§6.4"}, {cite: pbs12}, {cite: spanner-tb}, {cite: cosmos}]
 
   - id: eventual-consistency
     title: Eventual consistency

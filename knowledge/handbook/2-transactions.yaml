@@ -110,7 +110,7 @@ pages:
 
   - id: concurrency-control
     title: Lost updates, locks and compare-and-set
-    words: [optimistic locking, pessimistic locking, optimistic concurrency, optimistic concurrency control, occ, cas, compare and swap, select for update, race condition, check then act, read modify write, row lock, pessimistic concurrency control, conditional update, etag, unique constraint, unique constraint enforcement]
+    words: [optimistic locking, pessimistic locking, optimistic concurrency, optimistic concurrency control, occ, cas, compare and swap, select for update, race condition, check then act, read modify write, row lock, pessimistic concurrency control, conditional update, etag, unique constraint, unique constraint enforcement, concurrency guard]
     linked: [lost update, compare-and-set, conditional write]
     is: >-
       In a lost update, two requests read the same value, each acts on it, and the second write overwrites the first.
@@ -127,6 +127,7 @@ pages:
     take:
       - Use optimistic locking if conflicts are rare, or if there is user think time between the read and the write.
       - Use pessimistic locking if conflicts are common and the transaction is short.
+      - Use serializable isolation if the invariant spans several rows, or rows that do not exist yet.
     avoid:
       - The store applies the changes itself and they commute, like additions to a set.
     traps:
@@ -135,14 +136,16 @@ pages:
         in-process lock when there are several processes.
       - Compare a version, not the value, which may have changed and then changed back.
       - After a timeout, you do not know whether the write was applied. See `idempotency`.
+      - If several replicas accept writes, each checks only its own constraints, versions and locks.
+      - Lock rows in one order to avoid deadlocks, and hold no lock during a call to an external service.
     costs: >-
       Optimistic attempts are wasted on a hot row. A lock that is held for 10 ms limits its row to 100 updates per
       second.
     used_by: DynamoDB's condition expressions, etcd's transactions, HTTP's `If-Match`, version columns in SQL.
     run:
       A lost update, and the conditional write that prevents it: dsdesign simulate playground.yaml --replay race:pay:1
-    see: [isolation-levels]
-    sources: [{cite: berenson95}, {cite: klep17, at: "ch. 7"}, {cite: pgdoc}]
+    see: [isolation-levels, serializability]
+    sources: [{cite: berenson95}, {cite: klep17, at: "ch. 7"}, {cite: pgdoc}, {cite: bailis15}, {cite: helland07}]
 
   - id: distributed-transactions
     title: Distributed transactions

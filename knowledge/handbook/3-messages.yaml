@@ -139,13 +139,16 @@ pages:
         SQS FIFO queues deduplicate sends for five minutes. A message is still redelivered if processing takes longer
         than the visibility timeout.
       - Committing offsets on a timer while other threads are still processing can both lose and duplicate messages.
-      - A redelivered message can arrive after later ones.
+      - A redelivered message can arrive after later ones, so a write that replaces a value must compare versions.
+      - >-
+        Only the callee can deduplicate an external call, and only while it keeps the idempotency key. Keep your own
+        record for later replays.
     costs: One record per processed message, or one offset per partition.
     used_by: Kafka, SQS, RabbitMQ and Pub/Sub are usually run with at-least-once delivery.
     run:
       A consumer crashes before it acknowledges: dsdesign simulate playground.yaml --replay redelivery:ship:1
     see: [idempotency, outbox, dead-letter-queue]
-    sources: [{cite: klep17, at: "ch. 11"}, {cite: kafka-design}, {cite: sqs}]
+    sources: [{cite: klep17, at: "ch. 11"}, {cite: kafka-design}, {cite: sqs}, {cite: helland07}]
 
   - id: dead-letter-queue
     title: Dead-letter queues and poison messages
@@ -165,11 +168,13 @@ pages:
       - >-
         Later messages with the same key depend on the failed one. Park all messages for that key, or stop and page an
         operator.
+      - The next message soon replaces this one, as with a sample. Log it, count it and skip it.
     traps:
       - >-
         Without an alert and a way to replay, a dead-letter queue only delays message loss. Dead-lettered messages
         expire too.
       - A dependency outage also sends valid messages to the dead-letter queue. Pause the consumer instead.
+      - Check every message against the parked keys, and replay a key's messages in order before you release it.
     costs: One more queue, which needs an owner. Replayed messages arrive out of order.
     used_by: >-
       SQS, Pub/Sub and RabbitMQ support dead-lettering as a setting. Without it, RabbitMQ 4's quorum queues drop a
@@ -177,7 +182,7 @@ pages:
     run:
       What SQS guarantees: dsdesign products show sqs
     see: [exactly-once, retries]
-    sources: [{cite: ps-dead}, {cite: sqs-attr}, {cite: rmq-qq}]
+    sources: [{cite: ps-dead}, {cite: sqs-attr}, {cite: rmq-qq}, {cite: klep17, at: "ch. 11"}]
 
   - id: message-ordering
     title: Message ordering

@@ -148,7 +148,7 @@ pages:
     run:
       A node crashes, and there is no election: dsdesign simulate playground.yaml --operation near-3 --protocol leaderless-quorum --fault leader-crash
       Load and fault tolerance of a majority quorum: dsdesign calc quorum 'majority(a,b,c)'
-    see: [flexible-quorums, witness]
+    see: [flexible-quorums, witness, voter-placement]
     sources: [{cite: gifford79}, {cite: abd95}, {cite: dynamo07}, {cite: ddb22}]
 
   - id: sharding
@@ -198,7 +198,12 @@ pages:
       - Read from the cache. On a miss, read from the store and fill the cache with a TTL.
       - On a write, update the store first, then delete the cache entry.
       - Have one request fill a missing entry while the others wait for it.
-      - Add jitter to TTLs, so that entries do not all expire together.
+      - >-
+        Set the TTL to at most the staleness bound minus the source's lag. Add jitter, so that entries do not all expire
+        together.
+      - >-
+        With several writers or regions, update the cache by `change-data-capture` instead. A client can then miss its
+        own write until the change arrives.
     drawing: |2
       reader:  miss, reads v1 ........................ fills v1   (stale until it expires)
       writer:                  writes v2, deletes entry
@@ -220,7 +225,7 @@ pages:
     run:
       A slow reader refills the cache with a stale value: dsdesign simulate playground.yaml --replay late-fill:cache:1
     see: [overload, session-guarantees]
-    sources: [{cite: bronson21}, {cite: memcached-docs}, {cite: ddb-dax}]
+    sources: [{cite: bronson21}, {cite: memcached-docs}, {cite: ddb-dax}, {cite: terry13}, {cite: terry94}, {cite: klep17, at: "ch. 11"}]
 
   - id: durability
     title: Durability and the write-ahead log
@@ -266,6 +271,7 @@ pages:
       - Store them in another region under separate credentials, where they cannot be modified or deleted.
       - To recover, load a snapshot and replay the log up to just before the mistake.
       - Test restores regularly, verify the data, and measure how long they take.
+      - An object store has no log to replay. Retain the previous versions, and copy them to a separate account.
     take:
       - >-
         The data cannot be recreated. Replicas do not help, because they replicate an accidental delete or a bad

@@ -173,6 +173,35 @@ pages:
     see: [pbft]
     sources: [{cite: hotstuff19}, {cite: tendermint18}]
 
+  - id: voter-placement
+    title: Voter placement
+    words: [quorum placement, replica placement]
+    is: >-
+      A consensus group is available while a majority of its voters can communicate. Place them so that no failure that
+      you must survive takes half of them or more.
+    how:
+      - Three voters in three zones survive the loss of any one zone.
+      - >-
+        Five voters, with at most two in a zone, survive two failures, or one during maintenance. More voters only enlarge
+        the quorum.
+      - Voters in three regions (1-1-1 or 2-2-1) survive the loss of a region without losing acknowledged writes.
+      - If only two sites hold data, add a witness in a third. It votes, but holds no data.
+    traps:
+      - With two regions, one always holds at least half of the voters, so its loss leaves no majority.
+      - With a witness, only one copy of the data remains after a failure.
+      - >-
+        A queue runs consensus on every publish, delivery and acknowledgment, so give each region its own cluster, and
+        forward messages. A region outage then loses or delays those that were not yet forwarded.
+    costs: >-
+      With five voters, a commit waits for the second-fastest follower. Across regions, it waits for a round trip to the
+      nearest other region.
+    used_by: Spanner and CockroachDB use three regions to survive the loss of one.
+    run:
+      Fault tolerance of five voters: dsdesign calc quorum 'majority(a,b,c,d,e)'
+    see: [quorum, witness, blast-radius]
+    sources: [{cite: lamport01}, {cite: ongaro14}, {cite: paris86}, {cite: spanner}, {cite: crdb-surv}, {cite: rmq-qq},
+      {cite: rmq-dist}]
+
   - id: leader-election
     title: Leader election
     words: [election, master election, leader-election-and-leases, singleton, coordination service, external coordination service]

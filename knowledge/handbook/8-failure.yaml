@@ -151,12 +151,16 @@ pages:
       3 attempts at each of 3 layers:  1 request -> 3 -> 9 -> 27 calls at the database
     take:
       - Failures are brief and independent, such as a lost packet, a restart or an election.
+      - >-
+        If no caller waits, keep the work in a queue or a progress record, because retries in memory end with the
+        process.
     avoid:
       - The request itself is invalid, or the callee asks you to back off (`Retry-After`).
     traps:
       - Without jitter, clients that failed together also retry together.
       - Backoff alone does not limit load while new clients keep arriving. A retry budget does.
       - Drivers, proxies and service meshes also retry. Include their attempts in your count.
+      - A retry after the callee's idempotency key has expired can take effect twice. Look up the outcome instead.
     costs: >-
       In the worst case, load is multiplied by the attempts at every layer, and all the backoff delays add to latency.
     used_by: The AWS SDKs, gRPC and Envoy support backoff and limit the fraction or number of retries.
@@ -164,11 +168,11 @@ pages:
       Load without a retry budget: dsdesign calc retries --attempts 3 --depth 3 --failure 50%
       Load with a retry budget: dsdesign calc retries --attempts 3 --depth 3 --failure 50% --budget 10%
     see: [timeouts, circuit-breaker, overload]
-    sources: [{cite: awsjit}, {cite: sre16, at: "ch. 21, 22"}, {cite: bronson21}]
+    sources: [{cite: awsjit}, {cite: sre16, at: "ch. 21, 22"}, {cite: bronson21}, {cite: helland07}]
 
   - id: timeouts
     title: Timeouts, deadlines and hedging
-    words: [deadline, deadline propagation, hedging, tail latency, request hedging]
+    words: [deadline, deadline propagation, hedging, tail latency, request hedging, slow callee]
     linked: [hedged request]
     is: >-
       A timeout limits how long a caller waits for a response. It does not reveal the outcome: the work may have
@@ -199,7 +203,7 @@ pages:
 
   - id: circuit-breaker
     title: Circuit breakers and bulkheads
-    words: [breaker, fallback, graceful degradation, fail fast, half open, circuit breaking, outlier detection]
+    words: [breaker, fallback, graceful degradation, degradation, fail fast, half open, circuit breaking, outlier detection]
     linked: [circuit breaker, bulkhead]
     is: >-
       A circuit breaker stops calls to a dependency that keeps failing, so that callers fail fast and the dependency can
@@ -208,7 +212,8 @@ pages:
       - "Closed: calls go through, and failures and timeouts are counted."
       - "Open: once failures exceed a threshold, calls fail without being attempted."
       - "Half-open: after a delay, a few trial calls go through. Success closes the breaker, and a failure reopens it."
-      - Meanwhile, the caller falls back to a stale value, a default or a plain error.
+      - Meanwhile, the caller falls back to a stale value with its age, a default or a plain error.
+      - If the work can wait, store the request, respond with `pending`, and process it when the dependency recovers.
     drawing: |2
       closed --too many failures--> open --delay--> half-open --success--> closed
                                       ^-----failure-----'
@@ -216,16 +221,19 @@ pages:
       - A slow dependency could tie up all the threads of a caller that has other work to do.
     avoid:
       - Failures are brief and sporadic, so `retries` with a budget are enough.
+      - The callee is your own service, so a deadline and a concurrency limit are enough.
+      - There are too few calls to measure a failure rate.
     traps:
       - Without `timeouts`, a call that hangs is never counted as a failure.
       - A single breaker for many shards or instances makes all of them unavailable when one fails.
       - A fallback that is never exercised can fail when it is needed, or overload the system behind it.
+      - A call that got no response may have taken effect. Report its outcome as unknown, and not as failed.
     costs: Some calls that would have succeeded are rejected, and thresholds need tuning.
     used_by: Resilience4j and Polly. Envoy limits connections and ejects failing hosts.
     run:
       Availability with three hard dependencies: dsdesign calc availability 'service&a&b&c' --each 99.9%
-    see: [overload]
-    sources: [{cite: rich18, at: "§3.2"}, {cite: sre16, at: "ch. 22"}]
+    see: [overload, timeouts]
+    sources: [{cite: rich18, at: "§3.2"}, {cite: sre16, at: "ch. 22"}, {cite: helland07}, {cite: awsjit}]
 
   - id: overload
     title: Overload, backpressure and load shedding
@@ -287,12 +295,12 @@ pages:
     used_by: Cloud providers' zones and regions. AWS describes cells as a way to build its own services.
     run:
       Three replicas that share a power supply: dsdesign calc availability 'a|b|c' --each 99.9% --shared power=99.99%:a,b,c
-    see: [failure-models]
+    see: [failure-models, voter-placement, rollouts-and-migrations]
     sources: [{cite: awscell}, {cite: awsstatic}, {cite: sre16}]
 
   - id: rollouts-and-migrations
     title: Rollouts and migrations
-    words: [canary release, canary deployment, blue green, blue-green deployment, rolling upgrade, rolling deployment, staged rollout, schema migration, expand and contract, migration, strangler, legacy migration, legacy system integration, zero-downtime deployment]
+    words: [canary release, canary deployment, blue green, blue-green deployment, rolling upgrade, rolling deployment, rollout, staged rollout, schema migration, expand and contract, migration, strangler, legacy migration, legacy system integration, zero-downtime deployment]
     linked: [canary, strangler fig]
     is: >-
       Google attributes about 70% of its outages to changes in a live system. A change should therefore reach a small
@@ -300,6 +308,7 @@ pages:
     how:
       - Deploy the new code or configuration to a few instances (a canary), and compare them with the rest.
       - Expand in stages, one failure domain at a time, and roll back if the metrics get worse.
+      - All replicas share the same data, so apply a change of data to a small batch of items first.
       - "Change a format over three releases: read both formats, then write the new one, then drop the old one."
       - To replace a system, put a facade in front of it and migrate one operation at a time (strangler fig).
       - >-
@@ -316,6 +325,6 @@ pages:
     costs: Slower releases, and two versions or systems to run for a while.
     used_by: Kubernetes rolling updates, and the strangler fig pattern in migrations from a monolith to services.
     run:
-      Rollout strategies and their advantages: dsdesign explain rollout
+      The rules about incompatible versions: dsdesign explain mixed-version-rollout
     see: [blast-radius, legacy-path, mixed-version-rollout]
-    sources: [{cite: sre16, at: "ch. 1, 8"}, {cite: fowler04}, {cite: klep17, at: "ch. 4"}]
+    sources: [{cite: sre16, at: "ch. 1, 8, 27"}, {cite: fowler04}, {cite: klep17, at: "ch. 4"}]
