@@ -1,4 +1,4 @@
-# A new system, described only by what it must do. `dsdesign analyze` advises how to build it, and
+# A new system, described only by what it must do. `dsdesign analyze` gives advice for it, and
 # `dsdesign design` writes that advice as a complete spec.
 dsdesign: 1
 system:
@@ -7,7 +7,7 @@ system:
   stage: greenfield
   scale: {peak_rate: 5k/s, data_size: 200GB}
 
-# If requirements conflict, the advice gives up the last of these first.
+# If requirements conflict, the advice keeps correctness, unless availability or latency comes before it.
 priorities: [correctness, availability, simplicity, latency]
 team: {engineers: 8, skills: {postgresql: working, raft: none}}
 requirements: {availability: 99.9%, data_loss: none, survive: zone}
