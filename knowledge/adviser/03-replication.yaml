@@ -478,6 +478,7 @@
   rank: 15
   answer:
     - {if: "group.replication == 'two-regions' && !group.automatic", say: "Heartbeats; alert an operator after {time(group.suspect_after)}"}
+    - {if: "group.scheme == 'bft'", say: "A view change after {time(group.suspect_after)} without progress"}
     - say: Heartbeats; replace the leader after {time(group.suspect_after)}
   because:
     - {if: system.pause > 0.0 && group.suspect_after == 1.5 * system.pause, say: "pauses of {time(system.pause)}"}
@@ -487,7 +488,8 @@
     slow-node:
       - {if: "group.replication == 'two-regions' && !group.automatic", say: Commits block until an operator fences the stalled region.}
       - say: A leader of {subject} that stalls for {time(group.suspect_after)} is fenced and replaced.
-    restart: Nodes replay their logs, and the most advanced one leads.
+    restart:
+      - {if: "group.scheme != 'bft'", say: "Nodes replay their logs, and the most advanced one leads."}
   sources: [{cite: ct96}, {cite: raft14}]
 
 - note: recovery-too-fast
@@ -567,7 +569,7 @@
 - note: service-instances
   question: replication
   subject: service
-  for: "!service.external && size(service.regions) > 0 && !service.has_one_zone && !service.states_instances && system.operations.exists(o, service in o.services && o.must_stay_up)"
+  for: "!service.external && service.regions.exists(r, r in system.regions) && !service.has_one_zone && !service.states_instances && system.operations.exists(o, service in o.services && o.must_stay_up)"
   step: "**Run several instances of {subject},** in different failure domains."
   edits:
     - set: {services: {"{service}": {instances: "{system.voters * double(size(service.regions))}"}}}
@@ -576,7 +578,10 @@
   question: replication
   subject: group
   for: group.faults > 1.0 && (group.replication in ['two-regions', 'recovery-region'] || group.scheme == 'multi-leader' || group.recovery == 'asynchronous')
-  gap: One standby of {subject} does not tolerate {group.faults} failed nodes. For that, run a Raft group of {group.voters} in each region.
+  gap:
+    - if: group.scheme == 'home'
+      say: To tolerate {group.faults} failed nodes after a home moves, the copy of {subject} needs {group.voters} voters too.
+    - say: One standby of {subject} does not tolerate {group.faults} failed nodes. For that, run a Raft group of {group.voters} in each region.
   admits: [too-few-spare-nodes, fewer-acks-than-faults]
 
 - note: local-commits-lose-writes
@@ -610,7 +615,7 @@
   for:
     - group.regional && !group.across_regions && group.scheme in ['leader', 'home'] && group.loss > 0.0
     - group.writers.exists(o, o.data_loss == 0.0 && (size(o.events) + size(o.calls) > 0 || o.writes.exists(i, i.group != group)))
-  gap: Events and references that commit with {subject} share that RPO, so a region failure can lose them too.
+  gap: "Events and references that commit with {subject} replicate asynchronously too, so a region failure can lose them despite `data_loss: none`."
   admits: [acknowledged-inside-one-region, data-loss-not-met]
 
 - note: deadline-during-failover
@@ -659,7 +664,7 @@
   question: replication
   subject: system
   for: size(system.services_abroad) > 0
-  gap: Any data that {system.services_abroad} reads leaves the allowed regions. Run it only there.
+  gap: Data read by {system.services_abroad} can leave the allowed regions. Run every service only inside them.
   admits: [constraint-not-met]
 
 - note: residency
@@ -675,7 +680,7 @@
   for:
     - item.resident && size(system.regions + system.edges) > 1 && item.authority != 'bft'
     - item.writers.exists(o, size(o.events) + size(o.calls) > 0 || size(o.writes) > 1) || system.items.exists(i, item in i.sources) || item.at_edge
-  gap: Events about {subject}, and data derived from it, are not kept in its region. Send only IDs, or run their stores in each region.
+  gap: Events, derived data and offline copies can take {subject} out of its region. Send only IDs, or run their stores in each region.
   admits: [copy-outside-residency]
 
 - note: expiry-against-retention

@@ -227,7 +227,7 @@
   question: conflicts
   subject: item
   for: item.conflict == 'last-writer-wins' && item.primary && !item.merges && size(item.writers) > 0
-  gap: With `last-writer-wins`, a write to {subject} silently replaces one that its author has not seen.
+  gap: With `last-writer-wins`, an unguarded write to {subject} can silently replace one that its author has not seen.
   admits: [newest-edit-replaces-the-other]
 
 - note: tombstones

@@ -623,7 +623,7 @@
   rank: 82
   conflict: >-
     **`consistency: {operation.model}` for {subject}.** It needs several transactions, and another request can commit between them. Keep
-    its data in one database, or require `linearizable`.
+    its data in one database and its calls after the commit, or require only `linearizable`.
   sources: [{cite: gms87}]
 
 - note: different-partition-keys
@@ -723,7 +723,9 @@
   rank: 70
   step:
     - if: operation.waits_for.exists(c, c.outcome != 'resend')
-      say: "**In {subject}, key the call and its record by the row of {operation.advanced[0]},** so that two runs for one row make one call."
+      say: >-
+        **In {subject}, key the call and its record by the row of {operation.advanced[0]},** so that two runs for one row make one call.
+        If a row can need another call later, add its period or round to the key.
   gap:
     - say: In {subject}, the status of {operation.advanced} can change during the call, and the write then fails. Undo or escalate such a call.
     - if: &unkeyed operation.waits_for.exists(c, c.outcome in ['look-up', 'reconcile'])
@@ -752,7 +754,7 @@
       write.operation.transaction in ['intent', 'saga'] || write.operation.writes.exists(i, i.authority == 'file') ||
       write.operation.trigger != 'request' && write.item.strict
     - write.kind == 'append' || !write.changes_state
-  gap: A slow run of {subject} can recreate a row of {write.item} that was deleted meanwhile. Keep a tombstone, or never reuse an ID.
+  gap: A slow run of {subject} can recreate a row of {write.item} that was deleted meanwhile. Keep a tombstone, and check for it in the write.
   admits: [no-resurrection]
 
 - note: consumers-repeat-calls
@@ -797,7 +799,10 @@
       answer: Publish from the committed records
       because: the record is the event
       rank: 35
-      step: "**Publish the events of {subject} by following its committed records** from a saved position, never by a second write."
+      step:
+        - if: operation.writes.all(i, !i.primary)
+          say: "**Publish the events of {subject} from the object store's change notifications,** never by a second write."
+        - say: "**Publish the events of {subject} by following its committed records** from a saved position, never by a second write."
       failures:
         lost-message: The follower resends from its saved position.
       edits:

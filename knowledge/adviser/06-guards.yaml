@@ -57,7 +57,7 @@
     - if: write.item.class in ['money', 'inventory', 'counter'] || write.item.type == 'counter'
       say: "**In {subject}, test the limit on {write.item} in the update itself,** not in an earlier read."
     - say: "**In {subject}, test the limit on {write.item} in the update itself.** If it spans several rows, lock their parent row first."
-    - if: write.kind in ['append', 'transition']
+    - if: write.kind in ['append', 'transition'] && !write.item.serialized
       also: Use read committed, because an earlier snapshot misses the previous holder's writes.
   test: Run {subject} many times at once on one item, and check the limit on {write.item}.
   edits:
@@ -200,6 +200,7 @@
   subject: operation
   for:
     - operation.designed && !operation.offline && !operation.serializable && operation.updates.exists(w, w.kind == 'transition')
+    - operation.updates.all(w, w.guard != 'serializable')
     - operation.reads.exists(i, !(i in operation.writes) && size(i.writers) > 0 && 'conditional-writes' in i.provided)
   needs: [conditional-writes]
   rank: 48
@@ -260,7 +261,7 @@
       i.writers.exists(o, o.reads.exists(j, j in operation.writes))))
   gap: >-
     In {subject}, {operation.state_reads.filter(i, !(i in operation.writes))} can change after its check (write skew), unless one
-    serializable transaction holds the check and the write.
+    transaction holds the check and the write, with a lock on that row or at serializable isolation.
   admits: [invariant, {required-model-not-provided: "operation.state_reads.exists(i, operation.writes.exists(j, j.group != i.group))"}]
   sources: [{cite: berenson95}]
 
@@ -291,7 +292,7 @@
   for: finite(item.expiry) && item.strict
   needs: [conditional-writes]
   step: >-
-    **Expire {subject} by the leader's clock,** after {time(item.expiry)}. Test the expiry in each read and update, so that a late use
+    **Expire {subject} by the clock of the node that decides its writes,** after {time(item.expiry)}. Test the expiry in each read and update, so that a late use
     and the expiry cannot both win.
   sources: [{cite: gray89}]
 

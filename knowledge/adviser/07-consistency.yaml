@@ -37,7 +37,7 @@
     copies_reference_data:
       means: It must not wait for that region, and need not see the latest values.
       is:
-        - size(operation.writes) > 0 && !operation.strong && !operation.causal && !operation.session
+        - size(operation.writes) > 0 && !operation.strong && !operation.causal && !operation.session && !finite(operation.staleness)
         - (operation.continues || size(operation.near_regions) == 0 || operation.writes.all(i, !i.has_current_value))
         - size(operation.entries) > 1 && size(operation.reference_data) > 0 && !operation.copy_barred && size(operation.led_groups) == 0
         - operation.reference_data.all(i, i.class != 'coordination')
@@ -129,7 +129,9 @@
       implements: [consistency, session, {ordering: operation.ordering == 'causal'}]
       answer: Causal
       rank: 57
-      lead: Make {subject} causally consistent, so that no effect appears before its cause.
+      lead:
+        - if: "!operation.copied.exists(i, !i.primary || i.authority == 'escrow')"
+          say: Make {subject} causally consistent, so that no effect appears before its cause.
       step:
         - if: operation.items.exists(i, i.merges)
           say: >-
@@ -350,7 +352,7 @@
     - if: &refreshed_late operation.reads.exists(i, size(i.writers) > 0 && i.writers.all(w, w.period + w.duration > operation.staleness) && i.sources.exists(s, s in operation.reads))
       also: The derived data alone is too old for {subject}, so take the newest part from its source.
     - if: &due_late operation.reads.exists(i, i.authority == 'derived' && i.writers.exists(w, finite(w.deadline) && w.period + w.deadline > operation.staleness))
-      also: The deadline of a refresh exceeds the staleness bound of {subject}, so shorten it.
+      also: A refresh that meets its deadline can still miss the staleness bound of {subject}, so refresh sooner.
   admits:
     - staleness-bound-not-met: *outlasted
       fresh-while-cut-off: operation.continues
@@ -422,7 +424,7 @@
   for: operation.continues && !operation.offline && operation.services.exists(s, size(s.regions) > 0 && operation.clients.exists(r, r.kind == 'unknown' && !(r in s.regions)))
   gives_up: [on_partition]
   rank: 83
-  conflict: "**`on_partition: continue` for {subject}.** {operation.services} does not run in every client's region. Run it there too."
+  conflict: "**`on_partition: continue` for {subject}.** {operation.services} does not run in every client's region. Run it there too, if residency allows."
 
 - note: write-regions-against-partition
   question: partitions
@@ -432,7 +434,7 @@
     - operation.writes.exists(i, size(i.write_regions) > 0 && operation.entries.exists(r, !(r in i.write_regions)))
   gives_up: [on_partition]
   rank: 83
-  conflict: "**`written_in` against `on_partition: continue` for {subject}.** Some of its clients are in a region that may not write. Add that region."
+  conflict: "**`written_in` against `on_partition: continue` for {subject}.** Some of its clients are in a region that may not write. Add that region, if residency allows."
 
 - note: reference-data-against-partition
   question: partitions
@@ -483,6 +485,10 @@
     - if: operation.copied.exists(i, i.authority == 'derived')
       say: >-
         **`consistency: {operation.model}` for {subject}.** Derived data lags its source. Read the source, or accept a staleness bound.
+    - if: operation.model == 'causal'
+      say: >-
+        **`consistency: causal` for {subject}.** Its copies do not track what each write depends on. Keep its data at one leader, or accept
+        `eventual`.
     - say: >-
         **`consistency: {operation.model}` for {subject}.** One current value needs a round trip, which a partition prevents and distance
         slows. This keeps local responses. To keep the model, use one leader, and reject clients that cannot reach it.

@@ -128,7 +128,7 @@
         - if: &one_sequencer operation.ordering == 'total' && operation.writes.exists(i, i.beyond_one_leader || i.authority == 'home' || i.authority == 'disposable' && system.multi_region)
           also: The total order of {subject} needs one sequencer for all partitions, which must commit in batches and which every writer must reach.
         - if: &keyed_events operation.ordering == 'total' && size(operation.local_writes) == 0 && size(operation.writes) > 0
-          also: Consumers get the events of {subject} in order only for each key.
+          also: Any events from {subject} reach consumers in order only for each key.
       failures:
         clock-drift: The order comes from the log, not from clocks.
       admits:

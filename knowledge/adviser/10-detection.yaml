@@ -173,7 +173,7 @@
   for:
     - operation.recovery_time <= 5.0 && !operation.offline
     - operation.items.exists(i, !i.group.fails_over) || size(operation.events) + size(operation.consumed) > 0
-  gap: A broker, an object store or a derived store usually needs seconds to fail over, which can exceed the RTO of {subject}.
+  gap: A store or a broker usually needs seconds to route around a failed node, which can exceed the RTO of {subject}.
   admits: [recovery-time-not-met]
 
 - note: deadline-alert

@@ -58,7 +58,7 @@
       also: Without `from`, clients are assumed in every region.
   why:
     - if: system.locks.all(l, l.election == 'unneeded')
-      also: No work needs a single runner, or an election.
+      also: No work needs a single runner, so the application needs no election.
     - if: "!system.items.exists(i, i.merges || i.at_edge || i.shared || i.class in ['content', 'collaborative-document'] && i.type in ['log', 'sequence'])"
       also: Nothing is merged, so no CRDT is needed.
   leaves:

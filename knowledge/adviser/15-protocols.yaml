@@ -320,7 +320,7 @@
   for: operation.transaction == 'two-phase-commit'
   step:
     - if: operation.own_writes.exists(i, i.has_states)
-      say: "**In {subject}, key the transaction by the row of {operation.own_writes.filter(i, i.has_states)[0]},** so that two runs for one row commit once."
+      say: "**If {subject} may commit only once for each row of {operation.own_writes.filter(i, i.has_states)[0]}, key the transaction by that row.**"
   edits:
     - set: {operations: {"{operation}": {coordinated_by: 2pc, progress: durable}}}
     - if: size(operation.idempotency_keys) == 0 && operation.own_writes.exists(i, i.has_states)
