@@ -5,11 +5,11 @@
 # Every number in this file is a planning figure: a conservative point at which to prefer the next design, not a product
 # limit. A store's `tested_load` replaces the figures for that store. Rates are per second, and times are in seconds.
 
-# For the `product` of a store that the adviser writes, the archetypes whose products `design` tries, in order.
+# For the `product` of a store that the adviser writes, or for a leaderless one, the archetypes whose products `design` tries, in order.
 products_for:
   sql: [sql, distributed-sql, ledger, device, documents, key-value]
   key-value: [coordination]
-  riak: [key-value]
+  leaderless: [key-value]
   cache: [memory]
   object-store: [objects]
   queue: [queue, log]

@@ -161,7 +161,7 @@
   failures:
     slow-node: A stalled worker of {subject} loses its claim, and its result is rejected.
   edits:
-    - if: operation.trigger == 'poll'
+    - if: size(operation.polled) > 0
       set: {operations: {"{operation}": {polls: {lease: "{notation(operation.claim)}"}}}}
     - names: operation.consumed
       set: {operations: {"{operation}": {consumes: {"{each}": {visibility_timeout: "{notation(operation.claim)}", extends_deadline: "true"}}}}}

@@ -144,6 +144,8 @@ struct AdviceCases {
     identifiers, booking, highScores, survey, inspections, contacts, refunds, trip, transfers,
     consortium, ship, controller, quotas,
     spec("operations: {idle: {}}"),
+    spec(
+      "data: {rows: {states: [open, closed]}}\noperations: {edit: {writes: {rows: {from: open}}}}"),
   ]
 
   private func expect(_ text: String, _ options: [String: String]) throws -> Advised {

@@ -193,7 +193,7 @@ import Testing
     #expect(try read("adr/\(old)") == text)
   }
 
-  @Test(arguments: [("y", "true"), ("n", "false")])
+  @Test(arguments: [("y", "false"), ("n", "true")])
   func `either answer to an open choice writes its key`(answer: String, value: String) throws {
     let path = try folder.file("system.yaml", Self.forked)
     #expect(

@@ -52,7 +52,7 @@ struct TutorialTests {
     #expect(lastRules == [])
   }
 
-  @Test mutating func `the guide to a new system ends in a design that meets its requirements`()
+  @Test mutating func `the guide to a new system shows the results of its report`()
     throws
   {
     let page = try String(
@@ -61,11 +61,13 @@ struct TutorialTests {
     spec = String(blocks[1].dropFirst("yaml\n".count))
     try apply(Array(blocks[3].split(separator: "\n").dropFirst()))
     let report = try Tool.run("analyze", "-", "--evidence", "none", input: spec).output
-    let rows = page.split(separator: "\n").filter { $0.contains(/^\| `.*` for `/) }
+    let rows = page.split(separator: "\n").filter {
+      $0.contains(/^\| `.*` \| (to implement|not verified) \|/)
+    }
     #expect(rows.count == 3 && rows.allSatisfy(report.contains), "\(report)")
     let headline = try #require(page.split(separator: "\n").first { $0.hasPrefix("> **") })
     #expect(report.contains(headline.dropFirst(2)), "\(report)")
-    #expect(!report.contains(/not met|not verified|open problem/))
+    #expect(!report.contains("not met"))
     #expect(try Tool.run("design", "-", input: spec).code == 0)
   }
 

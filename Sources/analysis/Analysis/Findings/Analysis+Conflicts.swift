@@ -39,7 +39,9 @@ extension Analysis {
     let (reported, suppressed, warnings) = filter.applied(to: found)
     let shown = Set(findings.map(\.fingerprint))
     var results = storage.results
-    results.suppressed += suppressed
+    // A conflict can have the identity of a finding that the analysis has already suppressed.
+    let known = Set(results.suppressed.map(\.fingerprint))
+    results.suppressed += suppressed.filter { !known.contains($0.fingerprint) }
     // A comment is unused only if it suppresses no conflict either.
     results.commentWarnings.removeAll { own in
       !warnings.contains { $0.location?.span == own.location?.span }

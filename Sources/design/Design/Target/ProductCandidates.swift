@@ -67,7 +67,8 @@ struct ProductCandidates {
   }
 
   private var archetypes: [Archetype] {
-    let product = store.value.product?.value ?? ""
+    let isLeaderless = store.value.kind == .keyValue && !store.scheme.hasLeader
+    let product = isLeaderless ? "leaderless" : store.value.product?.value ?? ""
     let ids = knowledge.archetypes.implementations[product] ?? []
     let listed: [Archetype] = ids.compactMap { knowledge.archetypes.archetype($0) }
     let all = listed.filter { ($0.kind == .device) == isAtEdge }
