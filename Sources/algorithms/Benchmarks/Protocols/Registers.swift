@@ -79,7 +79,7 @@ extension RunResult where W.Call == RegisterRequest, W.Answer == RegisterResult 
     let lost =
       kept.map { AcknowledgedWrites.lost(acknowledged: acknowledged, surviving: $0) }
       ?? Set(seen.lostToOlderWrites(surviving: surviving) + overwritten).sorted()
-    let stale = seen.staleReads.filter { $0.missed.called >= since }
+    let stale = seen.staleReads(since: since)
     var harms = [
       ProtocolMetrics.ViolationCount(
         .lostWrites, lost.count, of: acknowledged.count,

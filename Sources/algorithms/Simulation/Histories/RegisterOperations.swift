@@ -41,7 +41,10 @@ package struct RegisterOperations: Sendable {
   /// semantics.
   ///
   /// - Source: Lamport, On Interprocess Communication II, 1986.
-  package var staleReads: [(read: Operation, missed: Operation)] {
+  package var staleReads: [(read: Operation, missed: Operation)] { staleReads(since: .min) }
+
+  /// The reads that missed a write that began at or after a time.
+  package func staleReads(since start: Int64) -> [(read: Operation, missed: Operation)] {
     var writes: [Int: [Operation]] = [:]
     var byValue: [Int: Operation] = [:]
     for operation in operations {
@@ -53,7 +56,9 @@ package struct RegisterOperations: Sendable {
       guard read.written == nil, read.answered < .max else { return nil }
       let found = read.found.flatMap { byValue[$0] }
       let from = read.found == nil ? Int64.min : found?.answered ?? .max
-      let missed = writes[read.key]?.first { $0.called > from && $0.answered < read.called }
+      let missed = writes[read.key]?.first {
+        $0.called > from && $0.called >= start && $0.answered < read.called
+      }
       return missed.map { (read, $0) }
     }
   }
