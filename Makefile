@@ -27,7 +27,7 @@ debug test test-integration golden api: export DSDESIGN_OPTIMIZE_HOT_MODULES = $
 .PHONY: bench-search demo debug build test test-integration test-module test-all test-optimized \
   test-search test-mutations test-plans test-packages api dependencies \
   unit-tools integration-tools lint format golden incidents bench lab lab-sql seeds fuzz fuzzer growth \
-  sanitize speed man screenshot install uninstall dist
+  sanitize speed timings man screenshot install uninstall dist
 
 # One run does not repay any optimization. A separate directory keeps the other builds valid.
 demo: dependencies
@@ -182,6 +182,12 @@ speed:
 # Regenerates the generated sections of the man pages.
 man: debug
 	scripts/generate/man.sh $(DEBUG)
+
+# Records the CPU times that `explain` shows. Run it on an idle machine.
+TIMED := lamport-clock hybrid-clock vector-clock dotted-version-vector pn-counter lww-register lww-map \
+  grow-only-set or-set fugue-sequence missed-heartbeats phi-accrual
+timings: build
+	$(RELEASE) bench $(TIMED) --only operations --save templates/bench/timings.json >/dev/null
 
 # Regenerates the manual's picture of the HTML report.
 screenshot: debug

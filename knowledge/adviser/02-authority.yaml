@@ -18,9 +18,9 @@
       means: Some data can grant access.
       is: system.items.exists(i, i.class == 'identity')
     liars:
-      means: The members that may lie.
+      means: The members that may lie; at least as many as one member in each region can tolerate.
       type: number
-      is: max_of([1.0] + system.operations.map(o, o.faults))
+      is: max_of([1.0, ceil(double(size(system.allowed_regions)) / 3.0) - 1.0] + system.operations.map(o, o.faults))
     replicas:
       means: The members of Byzantine consensus; one for each region, and at least 3f + 1.
       type: number
@@ -114,6 +114,7 @@
 - note: crash-faults-only
   question: replication
   subject: system
+  benchmark: {fault: lying-leader, rival: raft, option: pbft, with: {replicas: system.parties}}
   for: "!system.byzantine && system.fault_model == 'unknown' && (system.trust in ['multi-organization', 'public'] || 'bft' in system.asked)"
   rank: 96
   lead: If a member may lie, use Byzantine consensus among {system.parties} replicas. The rest of this report assumes that members only crash.
@@ -260,7 +261,14 @@
 
     - id: bft
       title: Byzantine consensus
-      benchmark: {topic: replication, option: byzantine, harm: violation}
+      benchmark:
+        - if: "'paxos' in system.asked"
+          fault: lying-leader
+          rival: raft
+          option: pbft
+          also: [paxos]
+          with: {replicas: system.replicas, timeout: item.group.suspect_after}
+        - {fault: lying-leader, rival: raft, option: pbft, with: {replicas: system.replicas, timeout: item.group.suspect_after}}
       only_if: system.byzantine
       provides: [ordered-log]
       implements:
@@ -302,6 +310,7 @@
 
     - id: local-share
       title: Escrow for each offline location
+      benchmark: {fault: limit-in-partition, rival: merge, option: escrow, also: [leader]}
       only_if:
         - item.written_offline
         - any:
@@ -336,6 +345,7 @@
 
     - id: local-owner
       title: One owning location for each item
+      benchmark: {fault: partition, rival: leader, option: home, also: [last-writer-wins]}
       only_if:
         - item.written_offline
         - any:
@@ -384,6 +394,9 @@
 
     - id: local-merge
       title: Local copies that merge
+      benchmark: &merging
+        - {if: "item.merge == 'last-writer-wins'", fault: partition, rival: leader, option: last-writer-wins}
+        - {fault: partition, rival: leader, option: merge}
       only_if:
         - item.written_offline
         - "!item.strict || item.appended && size(item.invariants) == 0 && !item.exclusive || item.bounded && item.conflict == 'merge'"
@@ -391,6 +404,7 @@
 
     - id: local-accept
       title: Accepted offline, and reconciled
+      benchmark: {fault: limit-in-partition, rival: leader, option: merge}
       only_if: item.written_offline && system.prefers_availability && !('sequential-id' in item.invariants)
       provides: [transactions]
       gives_up: [invariants]
@@ -420,6 +434,7 @@
 
     - id: server-confirms
       title: Pending until the server confirms
+      benchmark: {fault: limit-in-partition, rival: merge, option: leader}
       only_if: item.written_offline
       provides: [transactions, conditional-writes]
       implements: [invariants]
@@ -451,7 +466,7 @@
 
     - id: home
       title: A home region for each item
-      benchmark: {topic: replication, harm: partition}
+      benchmark: {fault: partition, rival: leader, option: home, also: [last-writer-wins]}
       only_if: item.homed || item.mergeable && item.writers.exists(o, o.ordering == 'per-key')
       provides: [transactions, conditional-writes]
       implements:
@@ -491,6 +506,8 @@
 
     - id: generated
       title: Generated locally
+      benchmark:
+        none: Generating a value sends no message, so there is no protocol to run.
       only_if: item.generated
       implements: [invariants, availability]
       answer: Generated locally, with a unique prefix
@@ -529,7 +546,7 @@
 
     - id: escrow
       title: Escrow for each region
-      benchmark: {topic: conflict-handling, harm: violation}
+      benchmark: {fault: limit-in-partition, rival: leader, option: escrow, also: [merge]}
       only_if: item.has_escrow && item.bounded || item.divisible
       provides: [transactions, conditional-writes]
       implements: [{invariants: item.limited_only}, availability]
@@ -556,7 +573,7 @@
 
     - id: leaderless
       title: Leaderless quorums
-      benchmark: {topic: replication, harm: partition}
+      benchmark: {fault: partition, rival: raft, option: leaderless}
       only_if: item.always_writable
       implements:
         - availability
@@ -589,7 +606,7 @@
 
     - id: multi-leader
       title: A leader in each region
-      benchmark: {topic: replication, harm: partition}
+      benchmark: *merging
       provides: [transactions]
       implements: [availability, survive, data_loss, recovery_time]
       answer: A leader in each region, replicating asynchronously
@@ -657,6 +674,9 @@
 - note: offline-queue
   question: replication
   subject: operation
+  benchmark:
+    - {if: "operation.writes.exists(i, i.merge == 'last-writer-wins')", fault: partition, rival: leader, option: last-writer-wins}
+    - {if: "operation.writes.exists(i, i.merges)", fault: partition, rival: leader, option: merge}
   for: operation.offline && size(operation.writes) > 0
   rank: 72
   lead: Run {subject} on a local copy, and synchronize through a durable queue.

@@ -135,6 +135,7 @@
 
     - id: asynchronous-standby
       title: An asynchronous standby
+      benchmark: {fault: leader-loss, rival: one-node, option: asynchronous, also: [synchronous]}
       only_if:
         - group.items.all(i, i.relaxed) || group.partitioned && group.items.all(i, i.has_loss_limit || i.relaxed) && group.loss > 0.0
         - group.writers.all(o, !o.exactly_once && o.atomicity != 'all-or-nothing')
@@ -169,7 +170,7 @@
 
     - id: standby
       title: A synchronous standby in one region
-      benchmark: {topic: replication, harm: lost-writes}
+      benchmark: {fault: leader-loss, rival: asynchronous, option: synchronous}
       unless:
         - {if: group.regional, fact: "`survive: region`"}
         - {if: group.recovery_time <= 30.0, fact: "RTO {time(group.recovery_time)}"}
@@ -223,7 +224,10 @@
 
     - id: raft
       title: Raft in one region
-      benchmark: {topic: replication, harm: downtime}
+      benchmark:
+        - {if: "group.faults > 1.0 && group.faults <= 4.0", fault: replicas-down, rival: small-raft, option: raft}
+        - {if: "group.suspect_after <= 15.0", fault: leader-loss, rival: synchronous, option: raft}
+        - none: With a timeout as long as a standby's, no fault of one node tells the two apart.
       unless:
         - {if: group.regional, fact: "`survive: region`"}
       implements: [survive, data_loss, recovery_time, availability, tolerate_faults]
@@ -255,7 +259,7 @@
 
     - id: recovery-region
       title: An asynchronous standby in a second region
-      benchmark: {topic: replication, harm: region-loss}
+      benchmark: {fault: region-loss, rival: one-region, option: asynchronous, also: [synchronous]}
       unless:
         - {if: "group.loss == 0.0 && !group.commits_locally", fact: "`survive: region` with RPO 0"}
         - if: "!group.has_loss_limit && !group.commits_locally && size(group.standbys) > 1 && (group.strict || group.recovery_time <= 30.0)"
@@ -320,7 +324,7 @@
 
     - id: two-regions
       title: Synchronous replication in two regions
-      benchmark: {topic: replication, harm: region-loss}
+      benchmark: {fault: region-loss, rival: asynchronous, option: synchronous}
       only_if: size(group.standbys) == 1
       implements: [survive, data_loss, recovery_time, availability, {tolerate_faults: group.faults <= 1.0}]
       answer:
@@ -363,7 +367,7 @@
 
     - id: raft-regions
       title: Raft across three regions
-      benchmark: {topic: replication, harm: region-loss}
+      benchmark: {fault: region-loss, rival: asynchronous, option: raft}
       implements: [survive, data_loss, recovery_time, availability, tolerate_faults]
       answer: "Raft across three regions: {group.voters} voters, commit on {group.quorum}"
       rank: 60
@@ -398,6 +402,7 @@
   options:
     - id: asynchronous
       title: An asynchronous copy of each home
+      benchmark: {fault: region-loss, rival: one-region, option: asynchronous, also: [synchronous]}
       unless:
         - {if: "group.loss == 0.0 && !group.commits_locally", fact: "`survive: region` with RPO 0"}
       implements: [survive, data_loss, recovery_time]
@@ -434,6 +439,7 @@
 
     - id: synchronous
       title: A synchronous copy of each home
+      benchmark: {fault: region-loss, rival: asynchronous, option: synchronous}
       implements: [survive, data_loss, recovery_time]
       answer: A synchronous copy of each home in another region
       rank: 54
@@ -587,6 +593,7 @@
 - note: local-commits-lose-writes
   question: replication
   subject: group
+  benchmark: {fault: region-loss, rival: synchronous, option: asynchronous}
   for: group.regional && group.loss == 0.0 && !group.across_regions && group.scheme in ['leader', 'home', 'escrow', 'multi-leader']
   gives_up: [data_loss]
   affected: group.writers.filter(o, o.data_loss == 0.0)

@@ -21,6 +21,7 @@
 
     - id: union
       title: Union of records
+      benchmark: {fault: concurrent-updates, rival: last-writer-wins, option: union}
       only_if: item.conflict != 'last-writer-wins' && item.type in ['unknown', 'log', 'blob'] || item.appended
       unless:
         - if: "!item.appended && !(item.class in ['messages', 'comments'] && item.updates.all(w, w.kind in ['append', 'modify']))"
@@ -41,6 +42,8 @@
 
     - id: maximum
       title: Keep the maximum
+      benchmark:
+        none: A union cannot represent a value that is replaced, so it cannot run the same updates.
       only_if: "'monotonic' in item.invariants && item.conflict in ['unknown', 'merge'] && !item.counted && !item.has_transitions"
       implements: [{invariants: "item.invariants == ['monotonic']"}]
       answer: Keep the greater value
@@ -55,6 +58,8 @@
 
     - id: last-writer-wins
       title: Last write wins
+      benchmark:
+        none: A union cannot represent a value that is replaced, so it cannot run the same updates.
       unless:
         - {if: "item.conflict == 'application'", fact: "`conflict: application`"}
         - {if: "item.conflict != 'last-writer-wins' && (item.type == 'counter' || item.class == 'counter' || item.counted)", fact: concurrent increments must add up}
@@ -90,7 +95,7 @@
 
     - id: counter
       title: Counter CRDT
-      benchmark: {topic: conflict-handling, harm: lost-writes}
+      benchmark: {fault: concurrent-updates, rival: last-writer-wins, option: counter}
       only_if: >-
         item.conflict != 'application' && (item.type == 'counter' || item.class == 'counter' || item.counted ||
         item.bounded && item.type in ['unknown', 'register'] && !(item.class in ['cart', 'collaborative-document']))
@@ -116,7 +121,7 @@
 
     - id: set
       title: Set CRDT
-      benchmark: {topic: conflict-handling, harm: lost-writes}
+      benchmark: {fault: concurrent-updates, rival: last-writer-wins, option: set}
       only_if: item.conflict != 'application' && (item.type in ['set', 'graph'] || item.class == 'cart')
       answer: Add-wins set
       rank: 76
@@ -130,7 +135,7 @@
 
     - id: sequence
       title: Sequence CRDT
-      benchmark: {topic: conflict-handling, harm: lost-writes}
+      benchmark: {fault: concurrent-updates, rival: last-writer-wins, option: sequence}
       only_if: item.conflict != 'application' && (item.type == 'sequence' || item.class == 'collaborative-document')
       answer: Sequence CRDT
       rank: 77
@@ -145,7 +150,7 @@
 
     - id: fields
       title: Merge by field
-      benchmark: {topic: conflict-handling, harm: lost-writes}
+      benchmark: {fault: concurrent-updates, rival: last-writer-wins, option: fields}
       only_if: item.conflict == 'merge' && !item.has_transitions || item.conflict == 'unknown' && item.type == 'map'
       answer: A CRDT for each field
       rank: 76
@@ -160,7 +165,7 @@
 
     - id: siblings
       title: Keep both versions
-      benchmark: {topic: conflict-handling, harm: lost-writes}
+      benchmark: {fault: concurrent-updates, rival: last-writer-wins, option: siblings}
       answer: Keep both versions
       rank: 75
       lead: Detect concurrent writes to {subject} with version vectors, and keep both.

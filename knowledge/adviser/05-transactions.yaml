@@ -143,6 +143,9 @@
 
     - id: delivery
       title: A delivery
+      benchmark:
+        - {if: "size(call.operation.writes) > 0 && !call.precedes_writes", fault: publisher-crash, rival: dual-write, option: outbox}
+        - {fault: lost-response, rival: no-retry, option: blind-retry}
       only_if:
         any:
           - call.notifies || call.is_optional
@@ -301,6 +304,8 @@
 
     - id: delegated
       title: One call to the owner
+      benchmark:
+        none: It is a local transaction at the owner, so no fault tells the two apart.
       only_if:
         - size(operation.steps) == 1 && operation.steps[0].own && size(operation.local_writes) == 0
         - operation.writes.exists(i, i.primary) || operation.calls.all(c, c.purpose in ['read', 'participant'])
@@ -318,7 +323,7 @@
 
     - id: intent
       title: A recorded intent
-      benchmark: {topic: transaction-pattern, option: record-around-the-call, harm: violation}
+      benchmark: {fault: coordinator-crash, rival: unrecorded, option: saga, with: {steps: "1.0"}}
       only_if: size(operation.steps) == 1 && !operation.steps[0].own
       implements: [atomicity]
       answer: Record the intent, call {operation.steps}, record the outcome
@@ -346,7 +351,14 @@
 
     - id: saga
       title: A saga
-      benchmark: {topic: transaction-pattern, option: saga-orchestration, harm: violation}
+      benchmark:
+        - if: operation.can_prepare && operation.coordinated_by == 'saga-choreography'
+          fault: coordinator-crash
+          rival: two-phase-commit
+          option: choreography
+        - {if: "operation.can_prepare", fault: coordinator-crash, rival: two-phase-commit, option: saga, also: [unrecorded]}
+        - {if: "operation.coordinated_by == 'saga-choreography'", fault: coordinator-crash, rival: unrecorded, option: choreography}
+        - {fault: coordinator-crash, rival: unrecorded, option: saga}
       unless:
         - {if: "operation.can_prepare && operation.coordinated_by == '2pc'", fact: "`coordinated_by: 2pc`"}
         - if: operation.can_prepare && operation.atomicity == 'all-or-nothing' && !(operation.coordinated_by in ['saga-orchestration', 'saga-choreography', 'tcc'])
@@ -417,7 +429,7 @@
 
     - id: two-phase-commit
       title: Two-phase commit
-      benchmark: {topic: transaction-pattern, option: two-phase-commit, harm: violation}
+      benchmark: {fault: coordinator-crash, rival: saga, option: two-phase-commit}
       implements: [atomicity]
       answer: Two-phase commit
       rank: 80
@@ -451,6 +463,7 @@
   options:
     - id: same-key
       title: Resend with the same key
+      benchmark: {fault: lost-response, rival: blind-retry, option: keyed-retry}
       only_if: call.service.idempotency_keys == 'yes' || call.own && call.service.idempotency_keys != 'no'
       step:
         - say: "**After a timeout or a crash in {subject}, resend to {call.service} with the same idempotency key,** taken from the stored record."
@@ -483,6 +496,7 @@
 
     - id: resend
       title: Resend, and accept a repeat
+      benchmark: {fault: lost-response, rival: no-retry, option: blind-retry}
       only_if:
         any:
           - call.tolerates_duplicate || 'duplicate' in call.operation.tolerates
@@ -523,6 +537,7 @@
 
     - id: reconcile
       title: Reconcile later
+      benchmark: {fault: lost-response, rival: blind-retry, option: no-retry}
       rank: 70
       step: >-
         **In {subject}, claim each attempt by a conditional update before calling {call.service}, and never resend blindly.** Settle an
@@ -687,6 +702,7 @@
 - note: saga-by-events
   question: transactions
   subject: operation
+  benchmark: {fault: coordinator-crash, rival: unrecorded, option: choreography}
   for: operation.designed && size(operation.compensated) > 0
   answer: Choreographed saga, after {operation.compensated}
   because: a later step can be rejected
@@ -812,7 +828,7 @@
 
     - id: outbox
       title: A transactional outbox
-      benchmark: {topic: event-publishing, harm: lost-writes}
+      benchmark: {fault: publisher-crash, rival: dual-write, option: outbox}
       needs: [transactions]
       answer: Transactional outbox
       because: a write and a publication cannot commit together

@@ -39,6 +39,7 @@
 - note: limit-guard
   question: transactions
   subject: write
+  benchmark: {fault: race, rival: unguarded, option: conditional, with: {limit: "1.0"}}
   for:
     - write.online && write.item.bounded && write.kind != 'delete'
     - write.kind != 'transition' || !(write.item.class in ['money', 'inventory', 'counter'])
@@ -69,6 +70,7 @@
 - note: unique-guard
   question: transactions
   subject: write
+  benchmark: {fault: race, rival: unguarded, option: conditional, with: {limit: "1.0"}}
   for:
     - write.online && write.item.exclusive && write.kind != 'delete'
     - "'unique' in write.item.invariants || write.kind != 'transition' && !write.item.serialized"
@@ -133,6 +135,7 @@
 - note: transition-guard
   question: transactions
   subject: write
+  benchmark: {fault: race, rival: unguarded, option: conditional, with: {limit: "1.0"}}
   for: write.online && (write.changes_state && write.kind != 'append' || write.item.has_states && (write.kind == 'modify' || write.kind == 'overwrite' && write.operation.trigger != 'request'))
   needs: [conditional-writes]
   rank: 43
@@ -150,6 +153,7 @@
 - note: lost-update-guard
   question: transactions
   subject: write
+  benchmark: {fault: race, rival: unguarded, option: conditional}
   for:
     - write.online && (write.kind == 'modify' || write.kind == 'overwrite' && write.item.class == 'collaborative-document') && !write.item.bounded
     - "!('exactly-one' in write.item.invariants) && (!write.operation.serializable || write.kind == 'overwrite')"
@@ -333,6 +337,7 @@
 
     - id: log-position
       title: The log position
+      benchmark: {fault: lost-response, rival: blind-retry, option: keyed-retry, also: [no-retry]}
       only_if:
         - operation.trigger == 'message' && size(operation.calls) == 0 && operation.rate >= system.leader_rate && operation.can_store_key
         - size(operation.kept_updates) > 0 && operation.kept_updates.all(w, w.item.counted && !w.item.strict)
@@ -429,6 +434,7 @@
 
     - id: stored-key
       title: A stored idempotency key
+      benchmark: {fault: lost-response, rival: blind-retry, option: keyed-retry, also: [no-retry]}
       only_if:
         - operation.can_store_key
         - size(operation.steps) > 0 || !operation.kept_updates.all(w, w.kind == 'append' && (w.item.merges && !operation.offline || w.item.beyond_one_leader)) || size(operation.kept_updates) == 0
@@ -472,6 +478,7 @@
 
     - id: record-key
       title: The record's own key
+      benchmark: {fault: lost-response, rival: blind-retry, option: keyed-retry, also: [no-retry]}
       implements: [{exactly_once: operation.calls_once}]
       answer: A record key that the sender chooses
       rank: 38

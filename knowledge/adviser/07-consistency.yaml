@@ -112,6 +112,14 @@
 
     - id: sequential
       title: Sequential
+      benchmark: &from_a_copy
+        - if: size(operation.writes) == 0 && (operation.continues || operation.distant || operation.offline)
+          fault: reads-in-partition
+          rival: leader
+          option: copy
+        - {if: "operation.writes.exists(i, i.merge == 'last-writer-wins')", fault: partition, rival: leader, option: last-writer-wins}
+        - {if: "operation.writes.exists(i, i.merges)", fault: partition, rival: leader, option: merge}
+        - none: &by_load Only the load, or data that is derived or may be lost, rules out the leader. The simulation has neither a capacity nor such data.
       only_if: operation.model == 'sequential' && size(operation.writes) == 0 && size(operation.copied) == 0 && !operation.offline
       implements: [consistency, session]
       answer: Sequential, from a copy
@@ -124,7 +132,13 @@
 
     - id: causal
       title: Causal
-      benchmark: {topic: clocks-and-ordering, harm: violation}
+      benchmark:
+        - {if: "operation.items.exists(i, i.merges)", fault: reordered-replication, rival: hybrid, option: vector}
+        - if: size(operation.writes) == 0 && (operation.continues || operation.distant || operation.offline)
+          fault: reads-in-partition
+          rival: leader
+          option: copy
+        - none: *by_load
       only_if: operation.causal
       implements: [consistency, session, {ordering: operation.ordering == 'causal'}]
       answer: Causal
@@ -153,6 +167,7 @@
 
     - id: session
       title: Session guarantees
+      benchmark: *from_a_copy
       only_if: operation.session
       implements: [session, {consistency: "!operation.strong && operation.model != 'sequential'"}]
       answer: Session guarantees
@@ -184,6 +199,7 @@
 
     - id: bounded-staleness
       title: Bounded staleness
+      benchmark: *from_a_copy
       only_if: finite(operation.staleness) && operation.staleness > 0.0 && size(operation.reads) > 0 && !operation.offline
       implements: [{consistency: "!operation.strong && operation.model != 'sequential'"}]
       answer: At most {time(operation.staleness)} old
@@ -191,6 +207,7 @@
 
     - id: eventual
       title: Eventual
+      benchmark: *from_a_copy
       implements:
         - consistency: "!operation.strong && operation.model != 'sequential'"
       answer: Eventual
@@ -210,6 +227,10 @@
   options:
     - id: refuse
       title: Refuse (CP)
+      benchmark: &at_the_leader
+        - {if: "operation.writes.exists(i, i.bounded)", fault: limit-in-partition, rival: merge, option: leader}
+        - {if: "size(operation.writes) > 0", fault: partition, rival: last-writer-wins, option: leader}
+        - {fault: reads-in-partition, rival: copy, option: leader}
       only_if: >-
         operation.on_partition == 'refuse' || operation.consistency == 'server-copy' ||
         operation.offline && operation.writes.exists(i, i.authority == 'server-confirms') ||
@@ -258,6 +279,7 @@
 
     - id: copy
       title: Continue from a copy
+      benchmark: {fault: reads-in-partition, rival: leader, option: copy}
       only_if: size(operation.writes) == 0
       implements: [{on_partition: "!operation.copy_barred"}]
       answer:
@@ -298,6 +320,7 @@
 
     - id: merge
       title: Continue and merge (AP)
+      benchmark: *from_a_copy
       implements: [{on_partition: "!operation.writes.exists(i, i.at_edge)"}]
       answer:
         - {if: "operation.writes.exists(i, i.authority == 'escrow')", say: "AP within the local share"}
@@ -388,6 +411,7 @@
 - note: consistency-against-partition
   question: partitions
   subject: operation
+  benchmark: *at_the_leader
   for: operation.continues && operation.partition in ['refuse', 'buffer'] && !operation.offline && operation.remote
   gives_up: [on_partition]
   rank: 95
@@ -471,6 +495,7 @@
 - note: strong-consistency-given-up
   question: consistency
   subject: operation
+  benchmark: *from_a_copy
   for:
     - (operation.strong || operation.model == 'sequential' || operation.model == 'causal' && (operation.consistency == 'server-copy' || operation.copied.exists(i, !i.primary || i.authority == 'escrow'))) && !operation.background
     - "!(operation.consistency in ['linearizable', 'sequential', 'none']) || size(operation.copied) > 0"

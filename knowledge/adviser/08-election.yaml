@@ -86,6 +86,7 @@
 
     - id: claim
       title: A claim for each run
+      benchmark: {fault: paused-holder, rival: unfenced, option: fenced}
       only_if: "!lock.is_declared"
       unless:
         - {if: lock.period < 60.0, fact: "it runs every {time(lock.period)}"}
@@ -117,6 +118,8 @@
 
     - id: lease
       title: A lease without fencing
+      benchmark:
+        none: A second holder is declared harmless, so a paused one does no harm to count.
       only_if: lock.purpose == 'efficiency'
       answer: A lease of {time(lock.ttl)}
       because: a second holder only wastes work
@@ -126,7 +129,7 @@
 
     - id: database-lease
       title: A fenced lease in the database
-      benchmark: {topic: leader-election, harm: violation}
+      benchmark: {fault: paused-holder, rival: unfenced, option: fenced}
       only_if: size(merged([lock.items.filter(i, i.primary).map(i, i.group)])) == 1
       unless:
         - if: lock.items.exists(i, i.primary && (i.authority != 'leader' || i.beyond_one_leader))
@@ -162,7 +165,7 @@
 
     - id: consensus-lease
       title: A fenced lease in etcd or ZooKeeper
-      benchmark: {topic: leader-election, harm: violation}
+      benchmark: {fault: paused-holder, rival: unfenced, option: fenced}
       answer: A lease of {time(lock.ttl)} in etcd or ZooKeeper, with a fencing token
       because: [{if: "size(merged([lock.items.filter(i, i.primary).map(i, i.group)])) != 1", say: no single database holds what it protects}]
       rank: 82

@@ -21,6 +21,9 @@
 
     - id: hybrid
       title: A hybrid logical clock
+      benchmark:
+        - {if: "'lamport' in system.asked", fault: clock-skew, rival: wall, option: hybrid, also: [lamport]}
+        - {fault: clock-skew, rival: wall, option: hybrid}
       unless:
         - {if: "item.merge in ['siblings', 'fields']", fact: concurrent writes must be detected}
         - {if: "item.operations.exists(o, o.causal)", fact: causal order}
@@ -40,6 +43,9 @@
 
     - id: version-vectors
       title: Version vectors
+      benchmark:
+        - {if: "item.merge in ['siblings', 'fields']", fault: clock-skew, rival: hybrid, option: vector, also: [wall]}
+        - {fault: reordered-replication, rival: hybrid, option: vector}
       answer:
         - {if: "item.merge in ['union', 'last-writer-wins']", say: "Version vectors for causality, and a hybrid logical clock to sort"}
         - say: Version vectors

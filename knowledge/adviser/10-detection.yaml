@@ -6,7 +6,8 @@
       means: The operations by which members report to one place.
       type: operations
       is: >-
-        cluster.operations.filter(o, size(o.reads) == 0 && size(o.writes) == 1 && (o.period > 0.0 || o.rate * 60.0 >= cluster.members) &&
+        cluster.operations.filter(o, size(o.reads) == 0 && size(o.writes) == 1 &&
+        (o.period > 0.0 || o.rate * 60.0 >= cluster.members && (cluster.members == 0.0 || o.rate <= 10.0 * cluster.members)) &&
         o.writes.all(i, i.authority == 'disposable' || finite(i.expiry) || i.class in ['telemetry', 'session']))
     dependents:
       means: The operations that its members run or that use what they write; all operations if it has none.
@@ -51,6 +52,8 @@
   options:
     - id: heartbeats
       title: Heartbeats
+      benchmark:
+        - {if: "cluster.timeout >= 3.0 * cluster.interval", fault: congestion, rival: short-timeout, option: heartbeats}
       unless:
         - {if: "cluster.method == 'phi-accrual'", fact: "`method: phi-accrual`"}
         - {if: "cluster.method in ['gossip', 'swim']", fact: "`method: {cluster.method}`"}
@@ -72,7 +75,7 @@
 
     - id: phi-accrual
       title: Phi accrual
-      benchmark: {topic: failure-detection, harm: overload}
+      benchmark: {fault: congestion, rival: heartbeats, option: phi-accrual, with: {timeout: 3.0 * cluster.interval}}
       only_if: "!cluster.gossips"
       answer: Phi accrual over heartbeats every {time(cluster.interval)}; dead after {time(cluster.timeout)} at the latest
       rank: 78
@@ -85,7 +88,9 @@
 
     - id: gossip
       title: Gossip
-      benchmark: {topic: failure-detection, harm: overload}
+      benchmark:
+        - {if: "cluster.members == 0.0 || cluster.members >= 5.0", fault: member-crash, rival: heartbeats, option: gossip}
+        - none: In a group of fewer than five, gossip sends about as many messages as heartbeats.
       answer: SWIM gossip every {time(cluster.interval)}; dead after {time(cluster.timeout)} of suspicion
       rank: 78
       lead: "No detector can tell dead from slow: watch {subject} with SWIM gossip, and make a wrong verdict harmless."

@@ -28,7 +28,7 @@ pages:
         unavailable to some clients during a partition. Read committed can stay available, and so can causal consistency
         if each client sticks to one replica.
     costs: CP makes the minority side unavailable. AP allows stale reads and conflicts.
-    measured: [cut]
+    measured: [partition]
     used_by: >-
       etcd and Spanner reject requests on the side without a majority, unless you request stale reads. Cassandra at
       consistency level ONE responds wherever a replica is reachable.
@@ -73,7 +73,7 @@ pages:
         During a partition, you can accept a claim as pending, and confirm or reject it later. Money that is paid out
         meanwhile can be lost, so limit the amount.
     costs: Coordination takes milliseconds across zones, and tens to hundreds of milliseconds across regions.
-    measured: [schemes]
+    measured: [region-loss]
     used_by: >-
       In 2012, Abadi classified the default configurations of Dynamo, Cassandra and Riak as PA/EL, and VoltDB and
       Megastore as PC/EC.
@@ -152,7 +152,7 @@ pages:
       - A linearizable read followed by a linearizable write is still a race condition. Use compare-and-set.
       - ZooKeeper's writes are linearizable; its reads are local and may be stale.
     costs: One round trip to a majority per write, and per read unless you rely on leases.
-    measured: [raft]
+    measured: [reads-in-partition]
     used_by: >-
       etcd by default, Consul in its `consistent` mode, Cassandra's lightweight transactions at `SERIAL` within a
       partition.
@@ -221,7 +221,7 @@ pages:
     costs: >-
       No cross-region round trip, but each write carries metadata, and other replicas expose a write only after all its
       dependencies have arrived.
-    measured: [vector-clock]
+    measured: [reordered-replication]
     used_by: >-
       MongoDB's causally consistent sessions, which use read and write concern `majority`, so their writes do wait for
       other replicas. COPS is a research example.
@@ -295,6 +295,7 @@ pages:
       - If a partition lasts longer than the staleness bound, you cannot have both the bound and availability.
       - Successive reads from different followers can go back in time. There is no consistent prefix across shards.
     costs: Reads are local but stale, and you need an alert on replication lag.
+    measured: [reads-in-partition]
     used_by: >-
       PostgreSQL and MySQL read replicas have no staleness bound by default. Spanner and Azure Cosmos DB offer one.
     run:
@@ -332,7 +333,7 @@ pages:
     costs: >-
       Eventual consistency has the lowest latency and the highest availability, but the application must handle stale
       and conflicting values.
-    measured: [cut]
+    measured: [partition]
     used_by: DNS, Cassandra at consistency level ONE, DynamoDB's default reads, and every asynchronous replica.
     run:
       Count the stale reads: dsdesign simulate playground.yaml --operation everywhere --protocol multi-leader --fault partition

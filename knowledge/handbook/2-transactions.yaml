@@ -141,6 +141,7 @@ pages:
     costs: >-
       Optimistic attempts are wasted on a hot row. A lock that is held for 10 ms limits its row to 100 updates per
       second.
+    measured: [race]
     used_by: DynamoDB's condition expressions, etcd's transactions, HTTP's `If-Match`, version columns in SQL.
     run:
       A lost update, and the conditional write that prevents it: dsdesign simulate playground.yaml --replay race:pay:1
@@ -176,7 +177,7 @@ pages:
         crashes between two calls.
       - "A timeout does not mean failure: the step may have completed."
     costs: Two-phase commit holds locks and reduces availability. A saga exposes intermediate states.
-    measured: [commit]
+    measured: [coordinator-crash]
     used_by: Spanner and CockroachDB internally, XA between databases, workflow engines between services.
     run:
       Sequential calls with no record of progress: dsdesign simulate playground.yaml --operation near-order --protocol step-after-step --fault outage-and-restart
@@ -221,7 +222,7 @@ pages:
     costs: >-
       Two round trips and four messages per participant, in addition to the work itself. The client can get its response
       after the first round and two sequential log flushes.
-    measured: [commit]
+    measured: [coordinator-crash]
     used_by: >-
       XA, PostgreSQL's `PREPARE TRANSACTION` (disabled by default), and Spanner, where each participant is a Paxos
       group.
@@ -265,7 +266,7 @@ pages:
     costs: >-
       One round trip and one progress record per step, with no locks held between steps. Every compensation is more code
       to write and test.
-    measured: [commit]
+    measured: [coordinator-crash]
     used_by: Orders, bookings and payments, running on Temporal, AWS Step Functions or Camunda.
     run:
       A participant is down while the orchestrator restarts, and no saga is left incomplete: dsdesign simulate playground.yaml --operation near-order --protocol saga-orchestration --fault outage-and-restart
@@ -342,7 +343,7 @@ pages:
     costs: >-
       Orchestration needs a command and a reply per step, and one more component to operate. Choreography needs one hop
       through the broker per step.
-    measured: [commit]
+    measured: [coordinator-crash]
     used_by: Temporal and AWS Step Functions are orchestrators. Choreography runs over Kafka or RabbitMQ.
     run:
       An orchestrator across three regions: dsdesign simulate playground.yaml --operation far-order --protocol saga-orchestration --fault leader-crash

@@ -28,7 +28,7 @@ pages:
       - Two concurrent relays can reorder events. Send all events for an entity through one relay and one partition.
       - Purge the outbox, and alert on the age of the oldest unpublished event.
     costs: One extra insert per transaction, a relay to operate, and a delay of up to one polling interval.
-    measured: [outbox]
+    measured: [publisher-crash]
     used_by: Debezium's outbox event router is a relay that reads the database log.
     run:
       The broker is down while the service restarts, and no event is lost: dsdesign simulate playground.yaml --operation publish --protocol outbox --fault outage-and-restart
@@ -105,6 +105,7 @@ pages:
       - Keys must be retained beyond the last possible duplicate, including replays from a dead-letter queue.
       - Reject a request that reuses a key with different parameters.
     costs: One row per operation, a unique index, and a way to purge old keys.
+    measured: [lost-response]
     used_by: >-
       The `Idempotency-Key` header in payment APIs, and MongoDB's retryable writes. Kafka's idempotent producer covers
       only its own retries, not a second send from your code.
@@ -144,6 +145,7 @@ pages:
         Only the callee can deduplicate an external call, and only while it keeps the idempotency key. Keep your own
         record for later replays.
     costs: One record per processed message, or one offset per partition.
+    measured: [lost-response]
     used_by: Kafka, SQS, RabbitMQ and Pub/Sub are usually run with at-least-once delivery.
     run:
       A consumer crashes before it acknowledges: dsdesign simulate playground.yaml --replay redelivery:ship:1

@@ -27,7 +27,7 @@ pages:
     costs: >-
       Only the replicas that a write waited for are guaranteed to have it, and the slowest of them determines its
       latency.
-    measured: [schemes]
+    measured: [leader-loss, region-loss]
     used_by: >-
       PostgreSQL and MySQL use a primary, etcd and CockroachDB use consensus, Cassandra uses quorums, and CouchDB is
       multi-leader.
@@ -68,7 +68,7 @@ pages:
     costs: >-
       Synchronous replication adds a round trip to the nearest standby. Failover time is mostly the failure detection
       timeout. It is short in these simulations, but tens of seconds is typical.
-    measured: [primary]
+    measured: [leader-loss]
     used_by: PostgreSQL with Patroni, MySQL, Redis with Sentinel, and many managed relational databases.
     run:
       Acknowledged writes are lost: dsdesign simulate playground.yaml --operation far-3 --protocol primary-backup-async --fault leader-loss
@@ -101,7 +101,7 @@ pages:
       - Constraints and conditional writes are checked only at the local site.
       - If a site is lost, so are its unreplicated writes.
     costs: Every write has local latency, but the application must handle conflicts.
-    measured: [cut]
+    measured: [partition]
     used_by: >-
       CouchDB, which keeps the losing revision; DynamoDB global tables in their default mode; Azure Cosmos DB with
       multi-region writes.
@@ -142,7 +142,7 @@ pages:
     costs: >-
       One round trip, as slow as the W-th or R-th fastest replica. A read that waits for read repair needs a second
       round trip.
-    measured: [quorum]
+    measured: [replicas-down]
     used_by: >-
       Cassandra, ScyllaDB and Riak, which follow Amazon's Dynamo paper. DynamoDB itself has one leader per partition.
     run:

@@ -24,7 +24,7 @@ pages:
         Practical algorithms make progress only while messages arrive in time.
       - Raft and Multi-Paxos differ mainly in leader election. Choose based on the implementation.
     costs: One round trip to a majority and one flush per decision, plus a pause when the leader fails.
-    measured: [raft]
+    measured: [lying-leader]
     used_by: etcd, Consul, ZooKeeper, Spanner, CockroachDB, and Kafka's controllers.
     run:
       A zone is lost: dsdesign simulate playground.yaml --operation near-3 --protocol raft --fault zone-loss
@@ -63,7 +63,7 @@ pages:
         Add new members as learners. Change voters by joint consensus, or one at a time after the leader has committed
         an entry in its term.
     costs: 2(n − 1) messages and one round trip per entry. All writes go through one leader.
-    measured: [raft]
+    measured: [leader-loss, lying-leader]
     used_by: etcd, Consul, CockroachDB, TiKV, RabbitMQ's quorum queues.
     run:
       The leader crashes: dsdesign simulate playground.yaml --operation near-3 --protocol raft --fault leader-crash
@@ -102,7 +102,7 @@ pages:
       - An acceptor must persist promises and accepted values before it responds.
       - The smaller the commit quorum, the fewer failures it takes to prevent an election.
     costs: Two round trips for a single value; one under a stable leader, as with Raft.
-    measured: [paxos]
+    measured: [lying-leader]
     used_by: Chubby, Spanner, DynamoDB, Cassandra's lightweight transactions. ZooKeeper uses Zab.
     run:
       The leader crashes: dsdesign simulate playground.yaml --operation near-5 --protocol multi-paxos --fault leader-crash
@@ -135,7 +135,7 @@ pages:
     costs: >-
       Tolerating one fault takes four replicas, and the message count grows quadratically: 24 per request with four
       replicas, excluding replies and checkpoints.
-    measured: [pbft]
+    measured: [lying-leader]
     used_by: "Protocols in this family run ledgers: CometBFT, and Hyperledger Fabric's BFT ordering service."
     run:
       The primary crashes: dsdesign simulate playground.yaml --operation near-4 --protocol pbft --fault leader-crash
@@ -229,7 +229,7 @@ pages:
         it.
       - A short lease causes spurious failovers, and a long lease causes long outages.
     costs: After a crash, there is no leader until the lease expires and the successor starts.
-    measured: [lease]
+    measured: [paused-holder]
     used_by: >-
       etcd's elections, ZooKeeper's ephemeral nodes, Consul's sessions, and Kubernetes Leases. None of them fences an
       external resource on its own.
@@ -267,7 +267,7 @@ pages:
       - "Release only your own lease: check the owner atomically with the release."
     costs: >-
       One request to the lock service per renewal. After a crash, the lock is unavailable for the rest of the TTL.
-    measured: [lease]
+    measured: [paused-holder]
     used_by: Chubby, etcd's leases, ZooKeeper's sessions, Redis keys with an expiry.
     run:
       Check whether these timings are safe: dsdesign calc lease --ttl 10s --renew-every 3s --pause 1s --operation 200ms
@@ -304,6 +304,7 @@ pages:
       - The counter must survive a failover of the lock service.
       - Powering off the old node (STONITH) fences it only if the shutdown is confirmed before the successor starts.
     costs: One number per resource and one condition per write, with no extra round trip.
+    measured: [paused-holder]
     used_by: Chubby's sequencers, etcd's revisions, ZooKeeper's zxid, and Kafka's producer epochs.
     run:
       A paused holder writes after its successor: dsdesign simulate playground.yaml --coordination lock --protocol lease --fault leader-pause --set pause=20s

@@ -27,6 +27,7 @@ pages:
         A virtual machine can pause between reading the clock and using the value, and a monotonic clock might not count
         time spent suspended.
     costs: If you rely on clocks, you need an alert on clock offset, and nodes must stop when the offset is too large.
+    measured: [clock-skew]
     used_by: >-
       Cassandra orders writes by wall-clock time. A CockroachDB node shuts down when its offset from half of the other
       nodes reaches 80% of the allowed maximum (500 ms by default).
@@ -63,6 +64,7 @@ pages:
       - A Lamport clock does not track causality outside the system's messages.
       - The counter must not go backward after a restart.
     costs: One integer per message, regardless of the number of nodes.
+    measured: [clock-skew]
     used_by: Operation IDs in Automerge.
     run:
       The cost of a timestamp: dsdesign bench lamport-clock --rounds 1
@@ -97,7 +99,7 @@ pages:
         through the same server appear ordered; dotted version vectors fix this.
       - Pruning entries makes comparisons inexact.
     costs: Size and time grow with the number of nodes, and in general no smaller structure can do the same job.
-    measured: [vector-clock]
+    measured: [clock-skew, reordered-replication]
     used_by: >-
       Riak (dotted version vectors since 2.0) and Amazon's Dynamo paper. DynamoDB and Cassandra do not use them.
     run:
@@ -127,6 +129,7 @@ pages:
       - One clock that is far ahead pulls all the others forward. Reject timestamps beyond a maximum offset.
       - Within the clock error, a write that happened later in real time can have the smaller timestamp.
     costs: Eight to twelve bytes per timestamp, and no waiting.
+    measured: [clock-skew]
     used_by: CockroachDB, YugabyteDB, and MongoDB's cluster time.
     run:
       The cost of a timestamp: dsdesign bench hybrid-clock --rounds 1

@@ -32,7 +32,7 @@ pages:
         prevents this.
       - If a client retries an increment, the increment can still be counted twice.
     costs: No round trip, but metadata grows with the number of replicas or with history.
-    measured: [counters]
+    measured: [concurrent-updates]
     used_by: Riak's data types, Automerge and Yjs. Google Docs uses operational transformation instead.
     run:
       The cost of a merge: dsdesign bench or-set --rounds 1
@@ -68,7 +68,7 @@ pages:
       - A replica that has lost its state needs a new ID, or its next increments are lost in the merge.
       - During a partition, a bounded counter may reject a request even though other replicas have unspent shares.
     costs: One or two numbers per replica. A bounded counter needs up to one per pair of replicas.
-    measured: [counters]
+    measured: [concurrent-updates, limit-in-partition]
     used_by: Riak's counters, Akka Distributed Data, Hazelcast's PN counter.
     run:
       Time and size as replicas are added: dsdesign bench grow-only-counter pn-counter --rounds 1
@@ -101,7 +101,7 @@ pages:
       - A plain union of carts resurrects deleted items.
       - If removal markers (tombstones) are dropped too early, a stale replica also resurrects deleted items.
     costs: One tag per add. Tombstones accumulate with each remove, unless a version vector replaces them.
-    measured: [sets]
+    measured: [concurrent-updates]
     used_by: Riak's sets and maps, Akka Distributed Data.
     run:
       Delta versus full state: dsdesign bench grow-only-set or-set --rounds 1
@@ -135,6 +135,7 @@ pages:
       - A timestamp far in the future causes every write until that time to be silently discarded.
       - Fields that belong together must share one register.
     costs: One timestamp per value. Lost writes do not appear in any error log.
+    measured: [concurrent-updates]
     used_by: Cassandra, per cell; DynamoDB global tables in their default mode, per item.
     run:
       How many writes are lost to clock skew: dsdesign calc clock --sync ntp --offset 20ms --rate 10/s --propagation 5ms
@@ -164,6 +165,7 @@ pages:
       - If a move is a delete plus an insert, two users who move the same content duplicate it.
       - The converged text is not necessarily valid or meaningful. Use a library.
     costs: One ID per character, including deleted characters. Libraries store runs of characters together.
+    measured: [concurrent-updates]
     used_by: Yjs and Automerge. Google Docs uses operational transformation.
     run:
       The cost of a keystroke as the text grows: dsdesign bench fugue-sequence --rounds 1

@@ -59,7 +59,7 @@ pages:
         dependency fails.
       - False positives will happen, so a failover must fence the old node (`fencing-token`).
     costs: With all-to-all monitoring, each node sends n − 1 messages per interval.
-    measured: [detectors]
+    measured: [congestion]
     used_by: Raft leaders, ZooKeeper sessions, and load balancer health checks.
     run:
       Detection time versus false positives: dsdesign calc detector --method heartbeat --interval 1s --missed 3 --loss 1%
@@ -91,7 +91,7 @@ pages:
         On a very stable network, the distribution is so narrow that any brief delay marks a node as failed. Set a
         minimum deviation and an acceptable pause.
     costs: Heartbeat messages, and a window of samples per peer.
-    measured: [detectors]
+    measured: [congestion]
     used_by: Cassandra and Akka Cluster, both with a default threshold of 8.
     run:
       What a threshold means in seconds: dsdesign calc detector --method phi
@@ -126,7 +126,7 @@ pages:
     costs: >-
       The probe load per member does not grow with cluster size. Detection is slow, because a suspected member gets time
       to refute the suspicion.
-    measured: [detectors]
+    measured: [member-crash]
     used_by: Consul and Serf, through memberlist. Cassandra gossips its heartbeats.
     run:
       A member crashes: dsdesign simulate playground.yaml --failure-detection watch --protocol swim --fault leader-crash

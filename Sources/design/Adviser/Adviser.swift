@@ -1,3 +1,4 @@
+import Knowledge
 import Analysis
 import Diagnostics
 import Expressions
@@ -12,6 +13,7 @@ package struct Adviser {
 
   private let subjects: Subjects
   private var decisions: [Decision] = []
+  private var setups: [SubjectType: [BenchmarkFigure: Program]] = [:]
 
   /// - Throws: If an expression of the tables has no value for this spec.
   package static func advise(_ facts: FactBase, by tables: Tables) throws(DiagnosticError)
@@ -19,7 +21,8 @@ package struct Adviser {
   {
     var adviser = Adviser(subjects: Subjects(facts, types: tables.types))
     for stage in tables.stages { try adviser.run(stage) }
-    return SystemAdvice(decisions: adviser.decisions, subjects: adviser.subjects)
+    return SystemAdvice(
+      decisions: adviser.decisions, subjects: adviser.subjects, setups: adviser.setups)
   }
 
   private mutating func run(_ stage: Stage) throws(DiagnosticError) {
@@ -41,6 +44,7 @@ package struct Adviser {
         if case .double(let number) = try value(tier, of: item) { tiers.append(number) }
       }
       subjects.add(Group.all(in: subjects, schemes: schemes, tiers: tiers))
+    case .setup(let type, let figures): setups[type, default: [:]].merge(figures) { $1 }
     case .table(let table):
       for subject in subjects.all(table.subject) {
         let decision = try holds(table.condition, subject) ? decide(table, subject) : nil

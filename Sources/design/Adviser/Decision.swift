@@ -58,6 +58,7 @@ package struct Decision: Sendable {
 package struct SystemAdvice: Sendable {
   package let decisions: [Decision]
   let subjects: Subjects
+  let setups: [SubjectType: [BenchmarkFigure: Program]]
 
   /// The result of each stated requirement.
   package var requirements: [RequirementCoverage] { RequirementCoverage.all(in: self) }
@@ -70,6 +71,25 @@ package struct SystemAdvice: Sendable {
     -> String
   {
     template.render(bindings(of: decision, naming: subject), format: TableFunctions.text)
+  }
+
+  /// The benchmark of a decision against its rival; `nil` if it has none.
+  package func benchmark(of decision: Decision) -> BenchmarkRequest? {
+    let bindings = bindings(of: decision)
+    let chosen = decision.choice.benchmarks.first {
+      $0.condition?.evaluate(bindings).isTrue ?? true
+    }
+    guard let chosen, let fault = chosen.fault else { return nil }
+    let programs = [setups[.system], setups[decision.table.subject], chosen.figures].compactMap(
+      \.self
+    )
+    .reduce([:]) { $0.merging($1) { $1 } }
+    let figures = programs.compactMapValues { program -> Double? in
+      if case .double(let number) = program.evaluate(bindings) { number } else { nil }
+    }
+    return BenchmarkRequest(
+      fault, options: chosen.rows, figures: figures, decision: decision.id,
+      subjects: decision.isAboutSystem ? [] : decision.subjects)
   }
 
   func bindings(of decision: Decision, naming subject: String = "") -> [Value] {

@@ -1,3 +1,5 @@
+import JSONDocument
+import Benchmarks
 import Analysis
 import Diagnostics
 import EmbeddedFiles
@@ -58,6 +60,14 @@ package enum BuiltIn {
 
   package static func template(_ path: String) -> String {
     EmbeddedFiles.text(of: "templates/\(path)") ?? ""
+  }
+
+  /// The CPU times that `make timings` recorded.
+  package static var timings: OperationReport? {
+    JSONReader.read(SourceFile(name: "timings.json", text: template("bench/timings.json"))).0?[
+      "operations"
+    ]
+    .flatMap(OperationJSON.report)
   }
 
   package static var exampleProtocol: String { template("protocols/example.yaml") }

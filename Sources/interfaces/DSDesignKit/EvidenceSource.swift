@@ -15,14 +15,6 @@ package struct EvidenceSource {
 
   package init(_ analysis: Analysis) { report = Report(analysis) }
 
-  /// The evidence source for a built-in sample spec, which involves every design decision whose
-  /// options can be compared by simulation.
-  package static func sample(seed: UInt64) throws -> EvidenceSource {
-    let file = SourceFile(name: "sample.yaml", text: BuiltIn.template("bench/sample.yaml"))
-    return EvidenceSource(
-      try Session().analyze([file], options: .init(seed: seed), withChecklist: false).presented)
-  }
-
   /// The analysis of the user's spec.
   package var analysis: Analysis { report.analysis }
 

@@ -31,8 +31,6 @@ package struct KnowledgeBase: Sendable {
   package var chapters: [Chapter] { lazyChapters.map(\.value) }
   /// The handbook's pages.
   package var articles: [Article] { chapters.flatMap(\.articles) }
-  /// The handbook's tables of measured costs.
-  package var costs: [CostTable] { lazyCosts.flatMap(\.value) }
   /// The correct example specs that the handbook shows for design patterns.
   package var patternSpecs: [PatternSpec] { lazyPatternSpecs.flatMap(\.value) }
   /// The failures that the checklist asks about.
@@ -55,7 +53,6 @@ package struct KnowledgeBase: Sendable {
   /// Rarely used lists, loaded lazily with one entry per file.
   var lazyTerms: [Once<[Term]>] = []
   var lazyChapters: [Once<Chapter>] = []
-  var lazyCosts: [Once<[CostTable]>] = []
   var lazyPatternSpecs: [Once<[PatternSpec]>] = []
   var lazyScenarios: [Once<[Scenario]>] = []
   var lazyMeasured: [Once<[MeasuredSetup]>] = []

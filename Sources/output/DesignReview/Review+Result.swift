@@ -54,7 +54,7 @@ extension Review {
     (decisions, self.checklist) = (Decisions(alternatives: content.alternatives), checklist)
     (survival, questions) = (Once { details.value.survival }, Once { details.value.questions })
     (guarantees, references) = (content.guarantees, Once { details.value.references })
-    benchmarks = Once { result.evidence.markdown(isForPage: isForPage) }
+    benchmarks = Once { result.evidence.markdown(charts: isForPage ? .page : .none) }
     findings = Once { FindingsSection(result: result, isForPage: isForPage).findings }
     plan = PlanSection(result: result, gaps: work.added).plan
     acceptedRisks = Self.risks(result.risks.value)

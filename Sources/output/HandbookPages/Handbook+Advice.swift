@@ -13,10 +13,14 @@ extension Handbook {
 
   func page(_ table: Table) -> String {
     let question = table.question.map { " · \($0.question)" } ?? ""
+    let used = Set(table.options.flatMap(\.benchmarks).map(\.fault))
+    let faults = BenchmarkFault.allCases.filter(used.contains)
     let rule =
       "For a spec without stores, `dsdesign analyze` advises the first option that applies and that no fact rules out."
     return "# Advice: \(table.title)\n\n`\(table.publicID)`\(question)\n\n\(rule)\n"
       + table.options.map { "\n## \($0.title) (`\($0.id)`)\n" + body($0, of: table) }.joined()
+      + (faults.isEmpty ? "" : "\n## Benchmarks\n")
+      + faults.map { "\n\(benchmarks[$0]!.value)\n" }.joined()
   }
 
   private func body(_ option: Option, of table: Table) -> String {
@@ -39,6 +43,9 @@ extension Handbook {
           + MarkdownText.bullets(option.objections.map { code($0.condition) }),
       general(option.paragraphs[.cost]).map { "**Cost.** \($0)" },
       general(option.paragraphs[.gap]).map { "**Not covered.** \($0)" },
+      option.benchmarks.last?.reason.map {
+        "**No benchmark\(option.benchmarks.count > 1 ? " in some cases" : "").** \($0)"
+      },
     ]
     return blocks.compactMap(\.self).map { "\n\($0)\n" }.joined()
       + sources(option.sources, heading: "**Sources.**")

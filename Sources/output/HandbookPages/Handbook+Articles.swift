@@ -1,3 +1,7 @@
+import ReportModel
+import MarkdownReports
+import Evidence
+import Benchmarks
 import Knowledge
 import Markup
 import ReportBuilder
@@ -18,10 +22,9 @@ extension Handbook {
     text += section("When to avoid it", article.avoid)
     text += section("Pitfalls", article.traps)
     text += "\n## Costs\n\n\(article.costs)\n"
-    let tables = knowledge.costs.filter { article.measured.contains($0.id) }
-    text += tables.map { table($0) }.joined()
+    text += article.measured.map { "\n\(benchmarks[$0]!.value)\n" }.joined()
     text += "\n## Where it is used\n\n\(article.users)\n"
-    text += commands(article, besides: tables)
+    text += commands(article)
     return text + sources(article.sources) + seeAlso(article.see)
   }
 
@@ -49,16 +52,21 @@ extension Handbook {
     items.isEmpty ? "" : "\n## \(title)\n\n" + items.map { "- \($0)\n" }.joined()
   }
 
-  private func table(_ table: CostTable) -> String {
-    let rule = table.columns.map { _ in "---" }
-    let rows: [[String]] = [table.columns, rule] + table.rows
-    let lines = rows.map { "| \($0.joined(separator: " | ")) |\n" }.joined()
-    return "\n\(lines)\n\(table.note)\n"
+  static func table(_ fault: BenchmarkFault, _ timings: OperationReport?) -> String {
+    var report = EvidenceReport()
+    report.comparisons = [Experiment.sample(fault)]
+    // The CPU time of a whole protocol is negligible beside its round trips.
+    let isLocal = [.clock, .conflicts, .detection].contains(report.comparisons[0].topic)
+    report = report.adding(isLocal ? timings : nil)
+    let evidence = ReportedEvidence(
+      benchmarks: report.comparisons.map { .init($0, file: "") }, command: "dsdesign bench",
+      machine: report.machine)
+    return evidence.markdown() ?? ""
   }
 
-  private func commands(_ article: Article, besides tables: [CostTable]) -> String {
+  private func commands(_ article: Article) -> String {
     var lines = article.runs.map { "# \($0.shows)\n\($0.command)\n" }
-    if (lines + tables.map(\.note)).contains(where: { $0.contains(Self.playground) }) {
+    if lines.contains(where: { $0.contains(Self.playground) }) {
       lines.insert("dsdesign explain --playground -o \(Self.playground)\n", at: 0)
     }
     return "\n## Try it\n\n```sh\n\(lines.joined())```\n"

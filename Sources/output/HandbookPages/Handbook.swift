@@ -1,3 +1,4 @@
+import Benchmarks
 import Adviser
 import Algorithms
 import Analysis
@@ -18,11 +19,18 @@ import Verification
 package struct Handbook {
   package let knowledge: KnowledgeBase
   let tables: Once<Tables?>
+  /// The table of each benchmark on the sample system, as Markdown.
+  let benchmarks: [BenchmarkFault: Once<String>]
   /// The articles, keyed by the `HandbookTokenizer.key` of each of their names.
   let articlesByName: [String: Article]
   private let mentions: ArticleMentions
 
-  package init(_ knowledge: KnowledgeBase) {
+  /// - Parameter timings: The recorded CPU times, which the benchmarks of clocks, CRDTs and detectors show.
+  package init(_ knowledge: KnowledgeBase, timings: OperationReport? = nil) {
+    benchmarks = Dictionary(
+      uniqueKeysWithValues: BenchmarkFault.allCases.map { fault in
+        (fault, Once { Self.table(fault, timings) })
+      })
     self.knowledge = knowledge
     tables = Once { try? Tables(knowledge) }
     let articles = knowledge.articles

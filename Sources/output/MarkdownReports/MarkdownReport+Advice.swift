@@ -25,7 +25,7 @@ extension MarkdownReport {
     }
     let table = Self.table(
       ["Failure", "What happens"], failures.map { [$0.title, $0.answer] } + ofBlueprints)
-    let blocksAfter = [adviceBenchmarks, table].compactMap(\.self)
+    let blocksAfter = [benchmarks, table].compactMap(\.self)
     view["comparisons"] = blocksAfter.isEmpty ? nil : blocksAfter.joined(separator: "\n\n")
     view["next"] = TemplateParts.list(advice.nextSteps)
     view["omissions"] = advice.omissions
@@ -37,14 +37,6 @@ extension MarkdownReport {
 
   static func table(_ headings: [String], _ rows: [[String]]) -> String? {
     MarkdownText.table(headings, rows.map { $0.map(MarkdownText.cell) })
-  }
-
-  /// The default report has only the table of its first benchmark.
-  private var adviceBenchmarks: String? {
-    let isTerse = !isFull && !isForPage && !isForReview
-    let first = Array(result.evidence.benchmarks.indices.prefix(1))
-    return result.evidence.markdown(
-      isForPage: isForPage, only: isTerse ? first : nil, concludes: !isTerse)
   }
 
   /// The confirmed findings on the steps, guards and stores that the spec declares.

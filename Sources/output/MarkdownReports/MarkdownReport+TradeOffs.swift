@@ -8,7 +8,7 @@ extension MarkdownReport {
   func addTradeOffs(to view: inout TemplateParts) {
     var lines = costsOfSteps + costsOfDecisions
     if !isForReview { lines += acceptedRisks }
-    let (comparisons, failures) = (result.evidence.markdown(isForPage: isForPage), failures)
+    let (comparisons, failures) = (benchmarks, failures)
     (view["comparisons"], view["failures"]) = (comparisons, failures)
     if lines.isEmpty, comparisons == nil, failures == nil {
       lines = [

@@ -9,24 +9,30 @@ import ReportModel
 extension ReportedEvidence {
   /// Converts benchmark results. `file` is the spec's name in the commands that reproduce them.
   package init(_ evidence: EvidenceReport, file: String) {
-    let benchmarks = evidence.comparisons.map { comparison in
-      Benchmark(
-        topics: comparison.topic.decisions, subject: comparison.subject,
-        title: Self.markdown(comparison.title), setup: Self.markdown(comparison.setup),
-        heading: comparison.heading, columns: comparison.columns,
-        options: comparison.rows.map(Self.option), conclusion: Self.markdown(comparison.conclusion),
-        replay: comparison.replayCommand(file))
-    }
-    self.init(benchmarks: benchmarks, command: evidence.command(file), machine: evidence.machine)
+    self.init(
+      benchmarks: evidence.comparisons.map { Benchmark($0, file: file) },
+      command: evidence.command(file),
+      machine: evidence.machine)
+  }
+}
+
+extension ReportedEvidence.Benchmark {
+  package init(_ comparison: Comparison, file: String) {
+    self.init(
+      topics: comparison.topic.decisions, subject: comparison.subject,
+      title: Self.markdown(comparison.title), setup: Self.markdown(comparison.setup),
+      heading: comparison.heading, columns: comparison.headings,
+      options: comparison.rows.map(Self.option), conclusion: Self.markdown(comparison.conclusion),
+      replay: comparison.replayCommand(file))
   }
 
-  private static func option(_ row: Comparison.Row) -> Option {
-    Option(
+  private static func option(_ row: Comparison.Row) -> ReportedEvidence.Option {
+    .init(
       title: row.title, isChosen: row.isChosen, isInUse: row.isInUse,
-      figures: row.figures.map { $0.map { ($0.value, $0.text) } },
+      figures: zip(row.figures + [nil], row.cells).map { ($0?.value ?? 0, $1) },
       timeline: Once {
         row.timeline.value.map {
-          Timeline(
+          ReportedEvidence.Timeline(
             answered: $0.answered, interval: $0.interval, fault: $0.fault, lostSpan: $0.lostSpan,
             lostShare: $0.lostShare)
         }
@@ -49,7 +55,12 @@ extension ReportedEvidence {
 extension Report {
   /// What to benchmark: the decisions of the advice, or else the major steps and the decisions in use.
   package var recommendations: Recommendations {
-    if let proposal { return proposal.recommendations }
+    if let proposal {
+      var recommendations = Recommendations(proposal.spec)
+      let (all, reported) = AdviceReport(proposal.advice).benchmarks
+      (recommendations.requests, recommendations.reportedRequests) = (all, reported)
+      return recommendations
+    }
     let (plan, prose) = (plan(), Prose(analysis))
     let steps = plan.steps.indices.prefix(ReportResult.rowLimit).flatMap {
       StepPart.all(of: $0, in: plan, prose: prose)

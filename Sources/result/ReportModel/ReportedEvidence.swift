@@ -32,19 +32,19 @@ package struct ReportedEvidence: Sendable {
     package let title: String
     package let isChosen: Bool
     package let isInUse: Bool
-    /// One figure for each column, or `nil` where the option has none.
-    package let figures: [(value: Double, text: String)?]
+    /// One figure for each column.
+    package let figures: [(value: Double, text: String)]
     package let timeline: Once<Timeline?>
 
     package init(
-      title: String, isChosen: Bool, isInUse: Bool, figures: [(value: Double, text: String)?],
+      title: String, isChosen: Bool, isInUse: Bool, figures: [(value: Double, text: String)],
       timeline: Once<Timeline?>
     ) {
       (self.title, self.isChosen, self.isInUse, self.figures) = (title, isChosen, isInUse, figures)
       self.timeline = timeline
     }
 
-    package var cells: [String] { figures.map { $0?.text ?? "–" } }
+    package var cells: [String] { figures.map(\.text) }
   }
 
   /// The outcomes of requests before, during and after a fault. Times are send times in

@@ -1,4 +1,4 @@
-# A new system, described only by what it must do. `dsdesign analyze` advises how to build it, and
+# A new system, described only by what it must do. `dsdesign analyze` gives advice for it, and
 # `dsdesign design` writes that advice as a complete spec.
 dsdesign: 1
 system:
@@ -7,7 +7,7 @@ system:
   stage: greenfield
   scale: {peak_rate: 5k/s, data_size: 200GB}
 
-# If requirements conflict, the advice gives up the last of these first.
+# If requirements conflict, the advice keeps correctness, unless availability or latency comes before it.
 priorities: [correctness, availability, simplicity, latency]
 team: {engineers: 8, skills: {postgresql: working, raft: none}}
 requirements: {availability: 99.9%, data_loss: none, survive: zone}
@@ -35,7 +35,7 @@ operations:
   # One local transaction. A guard in the write.
   hold-seat:
     reads: [seats]
-    writes: {seats: {guard: row-lock}}
+    writes: {seats: {guard: unique-index}}
     from: [eu]
     rate: 300/s
     requirements: {latency: {p99: 200ms}}
@@ -49,12 +49,12 @@ operations:
     repeated_by_users: true
     requirements: {availability: 99.5%}
     idempotency_key: {name: request-id}
-    progress: durable
-    coordinated_by: saga-orchestration
     steps:
       - {do: reserve, writes: [seats], undo: release}
       - {do: call-cards, calls: [cards], idempotency_key: {name: request-id}, on_timeout: retry}
       - {do: confirm, writes: [orders], retriable: true}
+    progress: durable
+    coordinated_by: saga-orchestration
   browse:
     reads: [seats]
     from: [eu]

@@ -88,7 +88,6 @@ import Testing
           #expect(outage.value.isFinite == outcomes.allSatisfy(\.recovers), told)
         }
         #expect(!comparison.verdict.contains("no benefit"), told)
-        #expect(!comparison.verdict.contains("above the target") || !today.isChosen, told)
         checked += 1
       }
     }
@@ -112,12 +111,11 @@ import Testing
   }
 
   @Test func `a run without harm does not overrule a finding`() {
-    var tradeOff = TradeOff(option: "an outbox")
-    tradeOff.weigh(
-      harm: [.init(id: "", SampleMean(0)), .init(id: "", SampleMean(0))], "lost events")
+    let tradeOff = TradeOff([
+      Column("lost", "Lost", "lost events", shares: [SampleMean(0), SampleMean(0)])
+    ])
     #expect(
-      tradeOff.conclusion(.fix).hasPrefix(
-        "These runs show no benefit of an outbox, which does not refute the finding."))
+      tradeOff.sentence(about: "an outbox", .fix).hasSuffix("which does not refute the finding."))
   }
 
   @Test func `a small budget skips and lists comparisons but keeps counterexamples`() throws {

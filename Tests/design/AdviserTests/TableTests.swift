@@ -25,6 +25,35 @@ struct TableTests {
     #expect(sources.map(\.cite).filter { citations[$0] == nil } == [])
   }
 
+  @Test func anOptionThatRulesOutAnotherHasABenchmarkOrAReason() throws {
+    let unmeasured = try builtInTables.get().tables.flatMap { table in
+      table.options.drop { $0.objections.isEmpty }.dropFirst()
+        .filter { $0.benchmarks.isEmpty || $0.benchmarks.last?.condition != nil }.map {
+          "\(table.id)/\($0.id)"
+        }
+    }
+    #expect(unmeasured == [])
+  }
+
+  @Test func everyBenchmarkIsReached() throws {
+    let all = try builtInTables.get().tables.flatMap(\.options).flatMap(\.benchmarks)
+    let reached = try lawSpecs().flatMap { spec in
+      spec.advice.decisions.compactMap(spec.advice.benchmark)
+    }
+    #expect(Set(reached.map(\.fault)) == Set(BenchmarkFault.allCases))
+    #expect(Set(all.compactMap(\.fault)) == Set(BenchmarkFault.allCases))
+  }
+
+  @Test(arguments: [
+    "{fault: race, rival: raft, option: conditional}", "{fault: fire, rival: a, option: b}",
+    "{fault: race}",
+  ])
+  func aBenchmarkNamesTwoOptionsOfItsFault(benchmark: String) {
+    #expect(throws: DiagnosticError.self) {
+      try tables(adding: "- {note: own, subject: item, benchmark: \(benchmark)}")
+    }
+  }
+
   @Test func everyTraitIsRead() throws {
     let tables = try builtInTables.get()
     var programs: [Program?] = []
@@ -34,6 +63,7 @@ struct TableTests {
       case .trait(_, _, let program): programs.append(program)
       case .groups(let scheme, let tier): programs += [scheme, tier]
       case .terms: break
+      case .setup(_, let figures): programs += figures.values.map(\.self)
       case .table(let table):
         programs += [table.condition] + table.options.flatMap(\.programs)
         read.formUnion((table.figures + [table.id]).map { "\(table.subject).\($0)" })
@@ -104,6 +134,7 @@ extension Option {
     let conditions: [Program?] =
       objections.map(\.condition) + (implements + givesUp).map(\.condition)
       + admitted.map(\.condition)
+      + benchmarks.flatMap { [$0.condition] + $0.figures.values.map(\.self) }
     func slots(_ fragment: Edit.Fragment) -> [Program?] {
       switch fragment {
       case .text(let text): text.programs

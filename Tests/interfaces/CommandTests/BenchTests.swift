@@ -110,7 +110,7 @@ import Testing
   @Test func `bench reproduces the table of a report, and adds CPU times`() throws {
     func rows(_ arguments: [String]) throws -> [[String]] {
       let lines = try Tool.run(arguments, input: Data(Self.regional.utf8)).output
-        .split(separator: "\n").drop { !$0.hasPrefix("| Commit waits for |") }
+        .split(separator: "\n").drop { !$0.hasPrefix("| Replication |") }
         .prefix { $0.hasPrefix("|") }
       return lines.map { $0.split(separator: "|").map(String.init) }
     }
@@ -120,9 +120,9 @@ import Testing
     ])
     try #require(report.count == 4 && bench.count == 4)
     #expect(report == bench.map { Array($0.dropLast()) })
-    #expect(bench[0].last == " CPU " && bench[3].last?.contains(" ns") == true)
+    #expect(bench[0].last == " CPU time " && bench[3].last?.contains(" ns") == true)
     let latency = try #require(
-      Double(report[3][report[3].count - 1].filter { $0.isNumber || $0 == "." }))
+      Double(report[3][report[3].count - 1].dropFirst().prefix { $0 != " " }))
     #expect((20.0...27).contains(latency), "a commit must wait for another region")
   }
 
@@ -202,11 +202,23 @@ import Testing
     #expect(try String(contentsOfFile: kept, encoding: .utf8).contains(#""heartbeat""#))
   }
 
-  @Test func `without arguments, bench prints only the screen of decisions`() throws {
+  @Test func `without arguments, bench prints only the tables of the questions`() throws {
     let outcome = try Tool.run(["bench"])
-    #expect(outcome.code == 0 && outcome.output.hasPrefix("Decisions in a sample system"))
-    #expect(outcome.output.split(separator: "\n").count < 24)
-    #expect(outcome.errors == "bench: comparing the options of each decision\n")
+    #expect(outcome.code == 0 && outcome.errors.isEmpty)
+    #expect(
+      outcome.output.matches(of: /Wins if/).count > 10
+        && !outcome.output.contains("wall clock on this"))
+    #expect(
+      ["2PC without a log", "2PC with a log", "Orchestrated saga"].allSatisfy(
+        outcome.output.contains))
+  }
+
+  @Test func `a spec without a decision to benchmark gets one line`() throws {
+    let spec = "dsdesign: 1\nsystem: {name: Bare, stage: production}\noperations: {look: {}}\n"
+    let outcome = try Tool.run(["bench", "--system", "-"], input: Data(spec.utf8))
+    #expect(
+      outcome.code == 0 && outcome.errors.isEmpty
+        && outcome.output.split(separator: "\n").count == 1)
   }
 
   @Test(.enabled(if: runsFullTests, "runs in make test-all"))
@@ -217,6 +229,6 @@ import Testing
     try #require(outcome.code == 0 && names.count > 40)
     #expect(names.filter { !outcome.output.contains("\n\($0)") } == [])
     #expect(
-      outcome.errors.contains("decision\nbench: measuring operations\nbench: simulating raft\n"))
+      outcome.errors.contains("bench: measuring operations\nbench: simulating raft\n"))
   }
 }

@@ -79,7 +79,13 @@ import Testing
 
   @Test func `the page of a proposal is unfolded, and has the charts of its benchmarks`() throws {
     let page = try Tool.run(
-      "analyze", Self.starter, "--format", "html", "--evidence", "quick", "--detail", "full"
+      "analyze", "-", "--format", "html", "--evidence", "quick", "--detail", "full",
+      input: """
+        dsdesign: 1
+        system: {name: Notes}
+        data: {notes: {class: content}}
+        operations: {save: {writes: [notes], requirements: {data_loss: none, recovery_time: 10s}}}
+        """
     )
     .output
     #expect(page.contains("class=\"timeline") && page.contains("class=\"bars"))

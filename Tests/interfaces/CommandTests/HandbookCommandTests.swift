@@ -13,6 +13,13 @@ import Testing
     #expect(try Tool.run("explain", "raft", "--format", "html").code == 2)
   }
 
+  @Test func `a page compares its algorithm with a rival, as bench does`() throws {
+    let page = try Tool.run("explain", "saga").output
+    #expect(page.contains("| 2PC with a log |") && page.contains("Blocked, holding locks"))
+    let clocks = try Tool.run("explain", "vector-clock").output
+    #expect(clocks.contains(/\| Vector clock \|.* ns/) && clocks.contains("| Wall clock |"))
+  }
+
   @Test(arguments: ["money-error-tolerated", "survive-not-shown"])
   func `a risk that is not a rule has a page`(id: String) throws {
     #expect(try Tool.run(["explain", id]).output.contains("{rule: \(id), because:"))
@@ -44,16 +51,4 @@ import Testing
     }
   }
 
-  @Test(.enabled(if: HandbookCommandTests.isReleaseBuild, "runs in make test-all"))
-  func `the costs in the handbook match the simulations`() throws {
-    let script = Process()
-    script.executableURL = URL(fileURLWithPath: "/usr/bin/env")
-    script.arguments = [
-      "python3", "scripts/generate/handbook-costs.py", "--check", Tool.executable.path,
-    ]
-    script.currentDirectoryURL = Tool.root
-    try script.run()
-    script.waitUntilExit()
-    #expect(script.terminationStatus == 0, "run scripts/generate/handbook-costs.py to update them")
-  }
 }

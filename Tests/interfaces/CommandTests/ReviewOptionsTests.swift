@@ -50,7 +50,7 @@ import Testing
         "## Choice", "## Approval",
       ])
     #expect(text.contains("**`outbox` meets the requirements better.**"))
-    #expect(text.ranges(of: "| Events lost |").count == 1)
+    #expect(text.ranges(of: "| Events lost (").count == 1)
   }
 
   @Test(arguments: ["outbox.yaml", "outbox.yaml cdc.yaml"])

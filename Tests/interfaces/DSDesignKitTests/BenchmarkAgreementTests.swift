@@ -126,7 +126,7 @@ import Testing
     let spec = Self.store(store, needs: "on_partition: continue", from: "e, w")
       .replacing("{store: db}", with: "{store: db, type: set, conflict: merge}")
     let row = try #require(try today(spec, .partition, .onPartition))
-    #expect(row.isMet && row.figures["refused_per_fault"] == 0)
+    #expect(row.isMet && row.figures["refused"] == 0)
   }
 
   private func simulate(_ body: String, _ subject: RunSubject, _ fault: FaultKind) throws
@@ -174,9 +174,12 @@ import Testing
   }
 
   @Test func `a crash interrupts the requests of one instance`() throws {
-    let row = try #require(
-      try today(Self.publication("dual-write", instances: 8), .publication, .atomicity))
-    #expect((8...12).contains(row.figures["lost_after_outage"] ?? 0))
+    let lost = try [1, 8].map {
+      try #require(
+        try today(Self.publication("dual-write", instances: $0), .publication, .atomicity)
+      ).figures["lost_per_fault"] ?? 0
+    }
+    #expect(lost[1] > 0 && abs(lost[0] / lost[1] - 8) < 0.01)
   }
 
   @Test func `a consumer writes at the rate of its events`() throws {
@@ -205,10 +208,10 @@ import Testing
     let values: [Comparison.MeasuredValue] = [
       .init(id: "", milliseconds: SampleMean(1_400, margin: 210)),
       .init(id: "", milliseconds: SampleMean(52, margin: 1)),
-      .init(id: "", share: SampleMean(0.49, margin: 0.031)),
-      .init(id: "", SampleMean(140, margin: 21), isUpperBound: true),
+
+      .init(id: "", SampleMean(140, margin: 21)),
     ]
-    #expect(values.map(\.text) == ["1.4 ± 0.2 s", "52 ms", "49 ± 3%", "up to 140 ± 20"])
-    #expect(values.map(\.amount) == ["1.4 s", "52 ms", "49%", "up to 140"])
+    #expect(values.map(\.text) == ["1.4 ± 0.2 s", "52 ms", "140 ± 20"])
+    #expect(values.map(\.amount) == ["1.4 s", "52 ms", "140"])
   }
 }

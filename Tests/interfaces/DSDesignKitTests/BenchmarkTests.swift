@@ -1,3 +1,4 @@
+import Knowledge
 import Design
 import Evidence
 import Foundation
@@ -77,16 +78,8 @@ import Testing
     #expect(source.comparisons(depth: .quick).comparisons.allSatisfy { !$0.rows[0].isChosen })
     #expect(
       all.contains {
-        $0.verdict.hasPrefix("The data_loss requirement is met without synchronous replication")
+        $0.verdict.contains(/^The data_loss requirement is met.* without synchronous replication/)
       })
-  }
-
-  @Test func `the summary has every decision, and fits one screen`() throws {
-    let planner = try EvidenceSource.sample(seed: 1).planner(depth: .quick)
-    let all = ComparisonTopic.allCases.compactMap { planner.comparison(of: $0) }
-    #expect(Set(all.map(\.topic)) == Set(ComparisonTopic.allCases))
-    let lines = DecisionSummary.table(all).text(width: 80).split(separator: "\n")
-    #expect(lines.count < 24 && lines.allSatisfy { $0.count <= 80 && !$0.contains("–") })
   }
 
   @Test func `neither the seed nor the evidence changes the plan`() throws {
@@ -117,80 +110,54 @@ import Testing
     #expect(try comparisons(spec).isEmpty)
   }
 
-  /// The figures of each option, by its title, in the first comparison of a new system.
-  private func figures(_ body: String) throws -> [(title: String, values: [Double])] {
-    let spec = "dsdesign: 1\nsystem: Test\ntopology: {regions: {r: [a, b, c]}}\n\(body)"
-    return try #require(try comparisons(spec).first).rows.map {
-      ($0.title, $0.figures.map { $0?.value ?? .nan })
-    }
+  private func advised(_ body: String, problem: String = "") throws -> [Comparison] {
+    try comparisons(
+      "dsdesign: 1\nsystem: {name: Test\(problem)}\ntopology: {regions: {r: [a, b, c]}}\n\(body)")
   }
 
-  @Test func `a failover takes about as long as its timeout`() throws {
-    let rows = try figures(
+  @Test func `advice benchmarks its leading decision, with its own timers`() throws {
+    let all = try advised(
       "data: {x: {}}\noperations: {put: {writes: [x], requirements: {survive: zone, recovery_time: 10s}}}"
     )
-    try #require(
-      rows.count == 2 && rows[0].title.contains("standby") && rows[1].title.contains("Raft"))
-    let timeouts = try rows.map {
-      try #require($0.title.firstMatch(of: /a timeout of (\d+) s/).flatMap { Double($0.1) })
-    }
-    #expect((1...1.2).contains(rows[0].values[0] / 1_000 / timeouts[0]))
-    #expect((0.7...1.5).contains(rows[1].values[0] / 1_000 / timeouts[1]) && timeouts[1] < 10)
+    #expect(all.map(\.decisionID) == ["replication@x"])
+    // The advised timeout is 2 s.
+    #expect(all[0].rows.map(\.algorithm) == ["primary-backup-sync", "raft"])
+    #expect((2_000...4_000).contains(try #require(all[0].rows[1].figures[0]).value))
   }
 
-  @Test func `gossip sends a constant number of messages, and heartbeats one for each member`()
-    throws
-  {
-    let rows = try figures(
-      """
-      services: {agents: {instances: 501}}
-      data: {x: {}}
-      failure_detection: {alive: {watches: agents, method: swim, timeout: 12s, on_suspect: evict}}
-      operations: {put: {service: agents, writes: [x]}}
-      """)
-    #expect(rows.map(\.title) == ["All-to-all heartbeats", "SWIM"])
-    #expect(abs(rows[0].values[1] - 500) < 25 && rows[1].values[1] < 3)
-    // The suspicion timeout is 12 s.
-    #expect(rows.allSatisfy { (10_000...20_000).contains($0.values[0]) })
-  }
-
-  @Test func `last write wins undoes half of the concurrent deletes, and remove wins none`() throws
-  {
-    let spec = """
-      dsdesign: 1
-      system: Test
-      topology: {regions: {e: [a, b, c], w: [a, b, c]}, links: [{between: [e, w], rtt: 80ms}]}
-      requirements: {on_partition: continue}
-      data: {sessions: {class: session}}
-      operations:
-        touch: {from: [e, w], writes: [sessions]}
-        leave: {from: [e, w], writes: {sessions: {update: delete}}}
-      """
-    let design = try #require(try analyze(spec).presented.proposal?.written).analysis
-    let decision = Recommendations.Decision(
-      topic: "conflict-handling", option: "last-writer-wins-hlc", subjects: ["sessions"],
-      harm: .violation)
-    let planner = ComparisonPlanner(Recommendations(design, decisions: [decision]), depth: .quick)
-    let rows = try #require(planner.run().comparisons.first).rows
-    let undone = rows.compactMap { $0.figures[0]?.value }
-    #expect(abs(undone[0] - 0.5) < 0.05 && undone[1] == 0 && rows[1].isChosen)
-  }
-
-  @Test func `only a coordinator with a log finishes its transactions`() throws {
-    let rows = try figures(
-      """
+  @Test func `a question in the problem gets a second benchmark`() throws {
+    let body = """
       services: {left: {}, right: {}}
-      data: {x: {}, y: {}}
+      data: {x: {owner: left}, y: {owner: right}, z: {}}
       operations:
-        both: {calls: [left, right], invokes: {one: 1, two: 1}, requirements: {atomicity: all-or-nothing}}
-        one: {service: left, writes: [x]}
-        two: {service: right, writes: [y]}
-      """)
+        both: {writes: [x, y], requirements: {atomicity: all-or-nothing}}
+        tell: {writes: [z], publishes: [Told]}
+      """
+    #expect(try advised(body).map(\.decisionID) == ["transaction@both"])
     #expect(
-      rows.map(\.title) == ["Two-phase commit without a coordinator log", "Two-phase commit"])
-    #expect(
-      rows.map(\.values[1].isFinite) == [false, true]
-        && rows.map { $0.values[0] > 0 } == [true, false])
+      try advised(body, problem: ", problem: 2PC or a saga").map(\.topic) == [
+        .transaction, .transaction,
+      ])
+  }
+
+  @Test func `advice that rules nothing out has no benchmark`() throws {
+    #expect(try advised("data: {x: {}}\noperations: {put: {writes: [x], rate: 1/min}}").isEmpty)
+  }
+
+  @Test(arguments: [BenchmarkFault.leaderLoss, .partition, .pausedHolder])
+  func `a timeline shows each option on one axis, and the harm of the simpler one`(
+    fault: BenchmarkFault
+  ) throws {
+    let options: [BenchmarkFault: [BenchmarkOption]] = [
+      .leaderLoss: [.asynchronous, .raft], .partition: [.leader, .merge],
+      .pausedHolder: [.unfenced, .fenced],
+    ]
+    let comparison = Experiment.run(.init(fault, options: options[fault]!), depth: .quick, seed: 1)
+    #expect(Set(comparison.rows.map { $0.timeline.value?.interval }).count == 1)
+    let lines = try #require(ReportedEvidence.Benchmark(comparison, file: "").timelineText).split(
+      separator: "\n")
+    let full = lines[1...2].map { $0.count { $0 == "█" } }
+    #expect(lines.allSatisfy { $0.count <= 80 } && full[0] < full[1], "\(lines)")
   }
 
   @Test func `a fix of a store's failover timeout is benchmarked`() throws {
@@ -220,7 +187,7 @@ import Testing
     try #require(!evidence.comparisons.isEmpty)
     #expect(!evidence.comparisons.flatMap(\.rows).contains { $0.isInUse })
     let section = try #require(
-      ReportedEvidence(evidence, file: "system.yaml").markdown(only: [0], concludes: false))
+      ReportedEvidence(evidence, file: "system.yaml").markdown())
     #expect(try result.report().contains(section))
   }
 }

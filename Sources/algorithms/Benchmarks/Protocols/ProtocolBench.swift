@@ -48,6 +48,12 @@ extension ClientBench {
     }
   }
 
+  /// The run's nodes without clients, for a trial that submits its own requests. Faults are timed
+  /// from the start.
+  func simulator(faults: [FaultSchedule.Entry] = []) -> Simulator<W.P> {
+    scenario.simulator(faults: faults, seed: run.seed)
+  }
+
   /// How long to wait before a response is considered lost.
   var responseTimeout: Nanoseconds {
     max(100_000_000, 4 * run.deployment.longestRoundTrip + 40_000_000)
@@ -207,5 +213,14 @@ extension ProtocolFault.FaultAction {
     case .leaderPause: [.pause([.node(leader)])]
     case .leaderCut: [.partition([[.node(leader)], others])]
     }
+  }
+}
+
+extension Scenario {
+  func simulator(faults: [FaultSchedule.Entry] = [], seed: UInt64) -> Simulator<W.P> {
+    var environment = environment
+    environment.faults = FaultSchedule(faults)
+    return Simulator(
+      topology: topology, environment: environment, seed: seed, disk: disk, make: make)
   }
 }

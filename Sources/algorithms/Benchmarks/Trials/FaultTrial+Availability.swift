@@ -27,8 +27,6 @@ extension FaultTrial {
   package struct Outage: Sendable {
     /// The time without a response; `nil` if responses do not resume.
     package var gap: Nanoseconds?
-    /// The clients' metrics, by site.
-    package var sites: [ProtocolMetrics.SiteMetrics]
     package var timeline: RequestTimeline
   }
 
@@ -57,12 +55,12 @@ extension FaultTrial {
     }
     let resumes = timeline.answered.suffix(6).contains { $0 ?? 0 > 0 }
     return Outage(
-      gap: resumes ? metrics?.unavailable : nil, sites: metrics?.regions ?? [], timeline: timeline)
+      gap: resumes ? metrics?.unavailable : nil, timeline: timeline)
   }
 
   /// The time without a response after the leader fails, in milliseconds.
   package func failovers(_ fault: ProtocolFault.FaultAction = .leaderCrash, recovery: Nanoseconds)
-    -> (gap: SampleMean, timeline: RequestTimeline)
+    -> SampleMean
   {
     let run = Self.spreading(60, over: recovery, in: run)
     let runs = seeds(max(8, faults / 4), of: run) { run in
@@ -76,17 +74,13 @@ extension FaultTrial {
       )
       return run.figures()
     }.compactMap(\.self)
-    return (SampleMean(of: runs.map { Double($0.unavailable ?? 0) / 1e6 }), RequestTimeline(runs))
+    return SampleMean(of: runs.map { Double($0.unavailable ?? 0) / 1e6 })
   }
 
   /// Counts the writes rejected or overwritten in a partition, with equal load from each client
   /// region.
   package func partition(_ sides: [[Fault.Target]], lasting: Nanoseconds) -> Partition {
-    var run = run
-    let places = run.deployment.places
-    run.deployment.clients = run.deployment.clients.uniqued {
-      places[$0].origin ?? places[$0].region
-    }
+    var run = withOneClientSitePerRegion
     let (simulated, real) = (80.0, rate * Double(lasting) / 1e9)
     run = Self.spreading(1.5 * simulated, over: lasting / 2 * 3, in: run)
     // Replicate less often to save simulator events. No message can cross the partition anyway.
@@ -106,6 +100,27 @@ extension FaultTrial {
     if lost.value > 0 { (timeline.lostSpan, timeline.lostShare) = (timeline.fault, lost.value) }
     return Partition(
       refused: refused.scaled(by: real), overwritten: lost.scaled(by: real), timeline: timeline)
+  }
+
+  /// The share of the reads during a partition that miss an acknowledged write, if every item is
+  /// written on both sides.
+  package func staleReads(_ sides: [[Fault.Target]]) -> SampleMean {
+    var run = Self.spreading(120, over: 10_000_000_000, in: withOneClientSitePerRegion)
+    (run.load.reads, run.load.keys, run.load.hottestShare) = (0.5, 2, 0)
+    run.load.judged = .reads
+    run.faults = [.init(at: 0, .fault(.partition(sides)))]
+    let runs = seeds(max(8, faults / 4), of: run) { $0.figures() }.compactMap(\.self)
+    return SampleMean(
+      of: runs.map { Double($0.count(of: .staleReads)) / Double(max(1, $0.overall.during.called)) })
+  }
+
+  private var withOneClientSitePerRegion: ProtocolRun {
+    var run = run
+    let places = run.deployment.places
+    run.deployment.clients = run.deployment.clients.uniqued {
+      places[$0].origin ?? places[$0].region
+    }
+    return run
   }
 
   private static func spreading(_ requests: Double, over duration: Nanoseconds, in run: ProtocolRun)

@@ -15,9 +15,11 @@ package struct FaultTrial: Sendable {
     package var abandoned: SampleMean
     /// The longest time from the crash until a stuck operation finished.
     package var duration: Nanoseconds
+    /// How long an operation is in flight without a fault.
+    package var latency: Nanoseconds
   }
 
-  let run: ProtocolRun
+  private(set) var run: ProtocolRun
   let rate: Double
   let faults: Int
 
@@ -82,22 +84,27 @@ package struct FaultTrial: Sendable {
     }
     return InterruptedWork(
       stuck: mean(\.stuck), abandoned: mean(\.abandoned),
-      duration: downtime + (results.map(\.recovery).max() ?? 0))
+      duration: downtime + (results.map(\.recovery).max() ?? 0), latency: latency)
   }
 
-  /// Estimates how many requests from other coordinators find their row locked by a stuck
-  /// transaction. A row has at most one holder, so Erlang's loss formula gives the chance that it
-  /// is locked.
-  package func blockedRequests(by work: InterruptedWork) -> SampleMean {
-    func blockedShare(_ stuck: Double) -> Double {
-      let hot = run.load.hottestShare
-      let (onHot, onOther) = (stuck * hot, stuck * (1 - hot) / Double(max(1, run.load.keys)))
-      return hot * onHot / (1 + onHot) + (1 - hot) * onOther / (1 + onOther)
-    }
-    let share = blockedShare(work.stuck.value)
-    return SampleMean(
-      share, margin: share - blockedShare(max(0, work.stuck.value - work.stuck.margin))
-    ).scaled(by: rate * Double(work.duration) / 1e9)
+  /// The latency without a fault, at each client site.
+  package var steady: [ProtocolMetrics.SiteMetrics] {
+    var run = run
+    let seconds = max(2, 2 * Double(run.settings.blockInterval) / 1e8)
+    (run.load.keys, run.load.hottestShare, run.load.duration) = (
+      .max, 0, Nanoseconds(seconds * 1e9)
+    )
+    run.load.perSecond = 100 / seconds
+    return run.figures()?.regions ?? []
+  }
+
+  var latency: LatencyHistogram { steady.reduce(into: LatencyHistogram()) { $0.merge($1.latency) } }
+
+  /// The same trial with half reads, and only those measured.
+  package var reading: FaultTrial {
+    var trial = self
+    (trial.run.load.reads, trial.run.load.judged) = (0.5, .reads)
+    return trial
   }
 
   /// A copy of the run with a separate key for each write, so that no write overwrites or blocks

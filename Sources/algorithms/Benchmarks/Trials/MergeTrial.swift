@@ -9,6 +9,7 @@ package enum MergeKind: String, Sendable, CaseIterable {
   case growOnlyCounter = "grow-only-counter"
   case counter = "pn-counter"
   case boundedCounter = "bounded-counter"
+  case union = "grow-only-set"
   case set = "or-set"
   case map = "lww-map"
   case sequence = "fugue-sequence"
@@ -122,6 +123,9 @@ package struct MergeTrial: Sendable {
       return Result(
         lost: Int(state.value) - (stock - taken), excess: max(0, taken - stock),
         metadataBytes: state.metadataBytes)
+    case .union:
+      let state = merged(GrowOnlySet<Int>()) { state, update, _ in _ = state.add(update) }
+      return Result(lost: lost(state.contains), metadataBytes: 0)
     case .set:
       let state = merged(ObservedRemoveSet<Int>()) { $0.add($1, at: $2) }
       return Result(lost: lost(state.contains), metadataBytes: state.metadataBytes)

@@ -13,6 +13,8 @@ package struct PauseTrial: Sendable {
     package var harmfulPause: SampleMean?
     /// The time to take over a lease, in milliseconds.
     package var reaction: SampleMean
+    /// The share of the writes in flight at a pause of two lease terms that land after a successor's.
+    package var stale: SampleMean
   }
 
   private let run: ProtocolRun
@@ -39,15 +41,16 @@ package struct PauseTrial: Sendable {
     let phases = (0..<count).flatMap { step in
       [renewal / 1_000, renewal - 1].map { (holder: $0, rival: renewal / count * step) }
     }
-    let takeovers = phases.compactMap { phase in
-      pausing(for: 3 * run.settings.term, phase).takeover.map { (time: $0, phase: phase) }
+    let pauses = phases.map { pausing(for: 2 * run.settings.term, $0) }
+    let takeovers = zip(pauses, phases).compactMap { pause, phase in
+      pause.takeover.map { (time: $0, phase: phase) }
     }
-    var result = Result(reaction: SampleMean(of: takeovers.map { Double($0.time) / 1e6 }))
-    guard let first = takeovers.min(by: { $0.time < $1.time }),
-      [first.time, 3 * run.settings.term].contains(where: {
-        pausing(for: $0, first.phase).staleWrites > 0
-      })
-    else { return result }
+    var result = Result(
+      reaction: SampleMean(of: takeovers.map { Double($0.time) / 1e6 }),
+      stale: SampleMean(of: pauses.map(\.staleWrites)))
+    guard let first = takeovers.min(by: { $0.time < $1.time }), result.stale.value > 0 else {
+      return result
+    }
     let step = Double(renewal / count) / 1e6
     result.harmfulPause = SampleMean(max(0, Double(first.time) / 1e6 - step), margin: step)
     return result
@@ -68,14 +71,10 @@ package struct PauseTrial: Sendable {
     // Keep the rival node down at first, so that the intended holder acquires the lease.
     let restart = (term / renewal + 3) * renewal
     let start = restart + 2 * renewal + phase.holder
-    var scenario = LeaseBench(run: run).scenario
-    scenario.environment.faults = FaultSchedule([
+    var simulator = LeaseBench(run: run).simulator(faults: [
       .init(at: 0, lasting: restart + phase.rival, .crash([.node(rival)])),
       .init(at: start, lasting: pause, .pause([.node(holder)])),
     ])
-    var simulator = Simulator(
-      topology: scenario.topology, environment: scenario.environment, seed: run.seed,
-      disk: scenario.disk, make: scenario.make)
     while simulator.next(until: start - run.settings.work) != nil {}
     _ = simulator.submit(.write(holder), to: holder, from: run.deployment.nodes[holder])
     simulator.reportsSteps = true

@@ -30,9 +30,7 @@ package struct PublicationTrial: Sendable {
     at time: Nanoseconds, in scenario: Scenario<OutboxBench.Rows>, seed: UInt64
   ) -> (delay: Double, window: Double) {
     let (service, broker, sites) = (0, 1, scenario.topology.nodes)
-    var simulator = Simulator(
-      topology: scenario.topology, environment: scenario.environment, seed: seed,
-      disk: scenario.disk, make: scenario.make)
+    var simulator = scenario.simulator(seed: seed)
     func nextStep(of node: NodeID) -> Nanoseconds? {
       while let occurrence = simulator.next(until: .max) {
         if case .stepped(node) = occurrence { return simulator.now }

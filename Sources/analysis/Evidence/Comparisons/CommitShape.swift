@@ -25,7 +25,7 @@ struct CommitShape: Equatable {
       case .asynchronous, .multiLeader: 1
       case .synchronous, .semiSynchronous: 1 + settings.standbysAwaited
       case .leaderlessQuorum: settings.writeQuorum ?? 1
-      case .pbft, .hotStuff, .tendermint: count - (count - 1) / 3
+      case .pbft, .hotStuff, .tendermint: count < 4 ? count : (count + (count - 1) / 3) / 2 + 1
       default: count / 2 + 1
       }
     (kind, nodes, acknowledgments) = (built.run.kind, count, min(needed, count))

@@ -15,17 +15,10 @@ extension Comparison.MeasuredValue {
   }
 
   /// Creates an average count, such as the number of writes lost per fault.
-  init(id: String, _ mean: SampleMean, isUpperBound: Bool = false) {
+  init(id: String, _ mean: SampleMean) {
     self.init(
-      id: id, value: mean.value, unit: "count",
-      amount: (isUpperBound && mean.value > 0 ? "up to " : "") + Self.rounded(mean.value),
-      margin: mean.margin, isUpperBound: isUpperBound)
-  }
-
-  init(id: String, share: SampleMean) {
-    self.init(
-      id: id, value: share.value, unit: "share", amount: Self.rounded(100 * share.value) + "%",
-      margin: share.margin)
+      id: id, value: mean.value, unit: "count", amount: Self.rounded(mean.value),
+      margin: mean.margin)
   }
 
   /// Creates a duration. If `time` is `nil`, the value is infinite and is shown as `otherwise`.
@@ -49,11 +42,6 @@ extension Comparison.MeasuredValue {
     case "ms":
       let (size, name) = MetricValue.timeUnit(value)
       return "\(amount.dropLast(name.count))± \(Self.rounded(margin / size, digits: 1)) \(name)"
-    case "share":
-      // Show no margin for an upper bound. It assumes the worst case of an input that the spec
-      // omits, and that uncertainty far exceeds the sampling error.
-      return isUpperBound || margin < 1e-5
-        ? amount : "\(amount.dropLast()) ± \(Self.rounded(100 * margin, digits: 1))%"
     case _ where margin < 0.001: return amount
     case _ where margin > value: return "0 to \(Self.rounded(value + margin))"
     default: return "\(amount) ± \(Self.rounded(margin, digits: 1))"

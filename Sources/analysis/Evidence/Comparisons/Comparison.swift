@@ -24,9 +24,6 @@ package struct Comparison: Sendable {
     var total: Int?
     /// Half the width of the 95% confidence interval, if the value varies with the seed.
     var margin: Double?
-    /// Whether the value assumes the worst case for an input that the spec omits, such as the
-    /// number of keys.
-    var isUpperBound = false
 
     var finiteValue: Double? { value.isFinite ? value : nil }
   }
@@ -43,11 +40,13 @@ package struct Comparison: Sendable {
     package var added: [String] = []
     /// One figure for each column, or `nil` where the option has none.
     package var figures: [MeasuredValue?]
+    /// When the option is the one to use. Only the rows of the sample system have this.
+    var winsIf: String?
     /// The microbenchmark that measures the algorithm's CPU time.
     package var work: Work?
     /// Extra measurements that appear only in the JSON report, such as results under other faults.
     var details: [MeasuredValue] = []
-    /// The requests around the fault. Only the HTML page draws them, and they can need a further run.
+    /// The requests around the fault. They can need a further run, so only a chart asks for them.
     package var timeline = Once<RequestTimeline?> { nil }
   }
 
@@ -71,9 +70,11 @@ package struct Comparison: Sendable {
   package var columns: [String]
   /// The baseline (the simpler option, or the option that a fix replaces), then its alternatives.
   package var rows: [Row]
-  /// What the figures mean for the stated requirement, as a sentence.
+  /// What the table shows, as one sentence.
   package var conclusion: String
   package var parameters: [ParameterInUse] = []
+  /// The ID of the adviser's decision, if the comparison is for one.
+  package var decisionID: String?
   /// The simulated network partition, such as `us-east and eu-west for 60 s`; empty if there is
   /// none.
   var partition = ""
@@ -82,6 +83,9 @@ package struct Comparison: Sendable {
 
   /// The name under which the report's decision table lists the compared decision.
   package var decision: String { topic.decision }
+
+  /// The headings of `Row.cells`.
+  package var headings: [String] { columns + (rows[0].winsIf == nil ? [] : ["Wins if"]) }
 
   /// The conclusion as plain text.
   package var verdict: String { ValueText.unmarked(conclusion) }
@@ -99,7 +103,7 @@ package struct Comparison: Sendable {
       .map { "\($0.name) \($0.value)" }
     return BenchmarkTable(
       ValueText.unmarked(title), remark: ValueText.unmarked(setup),
-      columns: ([heading] + columns).map { .init($0, isNumber: false) },
+      columns: ([heading] + headings).map { .init($0, isNumber: false) },
       rows: rows.map { row in
         [row.title + (row.isInUse ? " (today)" : "") + (row.isChosen ? " *" : "")] + row.cells
       },
@@ -109,7 +113,7 @@ package struct Comparison: Sendable {
 
   /// Adds a column with each option's CPU time, if `timings` has any. Each time is taken at the
   /// smallest benchmarked size (such as a node count) that is at least the size the option uses.
-  func adding(_ timings: OperationReport) -> Comparison {
+  package func adding(_ timings: OperationReport) -> Comparison {
     let times = rows.map { row -> MeasuredValue? in
       guard let work = row.work,
         let result = timings.results.first(where: { $0.id == work.benchmark }),
@@ -122,14 +126,14 @@ package struct Comparison: Sendable {
     }
     guard times.contains(where: { $0 != nil }) else { return self }
     var comparison = self
-    comparison.columns.append("CPU")
+    comparison.columns.append("CPU time")
     for index in rows.indices { comparison.rows[index].figures.append(times[index]) }
     return comparison
   }
 }
 
 extension Comparison.Row {
-  package var cells: [String] { figures.map { $0?.text ?? "–" } }
+  package var cells: [String] { figures.map { $0?.text ?? "–" } + [winsIf].compactMap(\.self) }
 
   var allFigures: [Comparison.MeasuredValue] { figures.compactMap(\.self) + details }
 }

@@ -1,3 +1,4 @@
+import Knowledge
 import Analysis
 import Benchmarks
 import SystemGraph
@@ -67,86 +68,23 @@ extension ComparisonPlanner {
     _ preference: Preference
   ) -> PlannedComparison {
     PlannedComparison(subject: name, preference: preference) {
-      let (skew, nodes) = (analysis.numbers.clockMilliseconds, min(max(2, nodes), 5_000))
-      let gap = gap(of: name, isData: isData)
       // If the clock skew is unbounded, simulate a skew of one minute.
-      let trial = ClockTrial(
-        nodes: nodes, uncertainty: nanoseconds(min(skew ?? 60_000, 3.6e6) / 2),
-        gap: nanoseconds(gap), seed: seed)
-      let usesIDs = !isData && inputs.operation(name)?.orderingSource == .timeOrderedID
-      // Compare a vector clock with a hybrid clock too, to show what its much larger metadata
-      // gains.
-      let isVector = logical == .vector
-      let kinds: [ClockKind] = [.wall, logical] + (isVector ? [.hybrid] : [])
-      let lag = inputs.lag.milliseconds
-      let missed = (isVector ? kinds : []).map {
-        Comparison.MeasuredValue(
-          id: "harm:missed-dependency", share: trial.missedDependencies($0, lag: nanoseconds(lag)))
+      let (numbers, gap) = (analysis.numbers, gap(of: name, isData: isData))
+      let skew = numbers.clockMilliseconds ?? 60_000
+      let experiment = experiment(
+        name, preference,
+        [.replicas: Double(nodes), .clockOffset: skew / 1_000, .roundTrip: gap / 1_000])
+      let option: BenchmarkOption = [.lamport: .lamport, .vector: .vector][logical] ?? .hybrid
+      var contenders = [.wall, option].map(Contender.clock)
+      if !isData, inputs.operation(name)?.orderingSource == .timeOrderedID {
+        contenders[0].title = "Time-ordered IDs"
       }
-      let rows = kinds.enumerated().map { index, kind in
-        let (result, title) = (
-          trial.run(kind), usesIDs && kind == .wall ? "time-ordered IDs" : kind.noun
-        )
-        // For wall clocks, show the commit wait that would order the writes correctly, as in
-        // TrueTime.
-        let wait = kind == .wall ? skew.map { _ in trial.run(.interval).wait } : result.wait
-        let others = [
-          ("reversed_independent", result.reversedIndependent), ("concurrent", result.concurrent),
-        ]
-        return Comparison.Row(
-          title: title.prefix(1).uppercased() + title.dropFirst(), algorithm: kind.rawValue,
-          isChosen: index == preference.chosen, isInUse: kind == inUse,
-          figures: [
-            .init(id: "harm:reversed-dependent", share: result.reversedShare),
-            .init(metadataBytes: result.metadataBytes),
-            .init(id: "commit_wait", nanoseconds: wait, otherwise: "unbounded"),
-          ] + (isVector ? [missed[index]] : []),
-          work: .init(benchmark: kind.rawValue, operations: ["receive", "merge"], size: nodes),
-          details: others.map {
-            .init(id: $0, share: SampleMean(Double($1) / Double(ClockTrial.pairs)))
-          })
+      var comparison = experiment.clockSkew(
+        contenders, isAssumed: !numbers.isClockStated || numbers.clockMilliseconds == nil)
+      for index in contenders.indices {
+        comparison.rows[index].isInUse = contenders[index].model.kind == inUse
       }
-      var tradeOff = TradeOff(option: "a \(logical.noun)")
-      var remark = skew.map {
-        " Wall clocks suffice for writes more than \(MetricValue.time($0)) apart."
-      }
-      if isVector {
-        tradeOff.weigh(missed, "the share of reads that miss the first write")
-        remark =
-          " A hybrid clock also orders the writes, but does not tell a replica that one is missing."
-      } else {
-        tradeOff.weigh(rows.compactMap { $0.figures[0] }, "the share of reversed pairs")
-      }
-      tradeOff.weigh(rows.compactMap { $0.figures[1] }, "the metadata")
-      let bound =
-        skew.map {
-          "by up to \(analysis.numbers.isClockStated ? "" : "an assumed ")\(MetricValue.time($0))"
-        } ?? "by any amount"
-      return Comparison(
-        topic: .clock, subject: name, title: "The clocks of \(marked(name)) differ \(bound)",
-        setup:
-          "In the simulation, a client reads a write, and then makes a second write \(MetricValue.time(gap)) later."
-          + (isVector
-            ? " A replica with an assumed lag of \(BuiltRun.text(lag)) is read as soon as it shows the second write."
-            : ""),
-        heading: isVector ? "Causal clock" : "Clock",
-        columns: ["Pairs reversed", "Metadata per write", "Wait needed to order them"]
-          + (isVector ? ["Reads that miss the first write"] : []),
-        rows: rows,
-        conclusion: tradeOff.conclusion(preference)
-          + (remark ?? ""))
-    }
-  }
-}
-
-extension ClockKind {
-  fileprivate var noun: String {
-    switch self {
-    case .wall: "wall clock"
-    case .lamport: "Lamport clock"
-    case .hybrid: "hybrid logical clock"
-    case .vector: "vector clock"
-    case .interval: "interval clock"
+      return comparison
     }
   }
 }

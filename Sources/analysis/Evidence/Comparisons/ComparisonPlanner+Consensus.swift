@@ -33,48 +33,17 @@ extension ComparisonPlanner {
       ? .fix
       : today.kind.isByzantine
         ? .kept(for: met([.byzantine], by: writer.name)) : .sufficient(for: nil)
-    return PlannedComparison(
-      subject: name, preference: preference, estimatedEvents: events(of: options)
-    ) {
-      var tradeOff = TradeOff(option: "Byzantine fault tolerance")
-      let diverges = options.map { EquivocationTrial($0.built.run).diverges }
-      if diverges[0], !diverges[1] {
-        tradeOff.benefits.append("keep the replicas in agreement if the leader lies")
-      }
-      let crashes = options.map { faultTrial($0.built).failovers(recovery: $0.built.recovery) }
-      let columns = [
-        Column(
-          "Replicas diverge",
-          diverges.map {
-            .init(id: "diverges", value: $0 ? 1 : 0, unit: "count", amount: $0 ? "yes" : "no")
-          }),
-        Column("Failover", crashes.map { .init(id: "failover", milliseconds: $0.gap) }),
-        latency(of: options, from: region, writer.name, unit: "write", &tradeOff),
-        Column("Messages", steady([.messages], of: options)[0]),
-      ]
-      tradeOff.weigh(columns[3].figures, "the messages per write")
-      let blocks =
-        inputs.store(name)?.blockInterval.map {
-          " and a block every \(BuiltRun.text($0.milliseconds))"
-        } ?? ""
-      let leader = graph.store(name)?.capability(.leader).flatMap {
-        $0.isOffered == true ? $0.name : nil
-      }
-      let faults = Self.faults(on: options.map(\.built))
-      return Comparison(
-        topic: .consensus, subject: name,
-        title: "The \(leader ?? "leader") of \(marked(name)) crashes or lies",
-        setup:
-          "Each protocol runs with \(today.timeoutText)\(blocks). Signatures cost no CPU time.",
-        heading: "Protocol and quorum",
-        columns: columns.map(\.title),
-        rows: rows(
-          options, preference, columns, timelines: crashes.map(\.timeline), faults: faults),
-        conclusion: tradeOff.conclusion(preference), parameters: options.parameters,
-        partition: measuresDetails && faults.contains(.partition)
-          ? options[1].built.partitionText : "",
-        replay: (CounterexampleID(scenario: EquivocationScenario.id, subject: name, seed: seed), [])
+    let blocks = inputs.store(name)?.blockInterval.map {
+      " and a block every \(BuiltRun.text($0.milliseconds))"
+    }
+    return planned(name, options, preference, faults: Self.faults(on: options.map(\.built))) {
+      var comparison = $0.lyingLeader(
+        options.contenders("Byzantine fault tolerance"), clients: region,
+        remark: "Each protocol runs with \(today.timeoutText)\(blocks ?? "").")
+      comparison.replay = (
+        CounterexampleID(scenario: EquivocationScenario.id, subject: name, seed: seed), []
       )
+      return comparison
     }
   }
 }

@@ -1,3 +1,4 @@
+import Knowledge
 import Analysis
 import Benchmarks
 import SystemGraph
@@ -51,32 +52,6 @@ extension ComparisonPlanner {
     return merges(of: item, kind == .register ? .map : kind, .kept(for: result))
   }
 
-  /// Compares last-writer-wins with a delete that wins over every concurrent update.
-  func removal(of name: String) -> PlannedComparison {
-    let preference = Preference.kept(for: nil)
-    return PlannedComparison(subject: name, preference: preference) {
-      let rows = [false, true].map { removeWins in
-        let result = RemovalTrial.run(removeWins: removeWins, runs: depth.faults, seed: seed)
-        return Comparison.Row(
-          title: removeWins ? "Remove wins" : MergeKind.register.title,
-          algorithm: removeWins ? "remove-wins" : MergeKind.register.rawValue, isChosen: removeWins,
-          figures: [
-            .init(id: "deletes_undone", share: result.undone),
-            .init(id: "updates_discarded", share: result.discarded),
-          ])
-      }
-      var tradeOff = TradeOff(option: "letting a delete win")
-      tradeOff.weigh(rows.compactMap { $0.figures[0] }, "the deletes that are undone")
-      tradeOff.weigh(rows.compactMap { $0.figures[1] }, "the later updates that are discarded")
-      return Comparison(
-        topic: .conflicts, subject: name,
-        title: "One replica deletes rows of \(marked(name)) that another updates",
-        setup: "Simulated at random times during a partition.", heading: "Delete against update",
-        columns: ["Deletes undone", "Later updates discarded"], rows: rows,
-        conclusion: tradeOff.conclusion(preference))
-    }
-  }
-
   /// Compares a merge with last-writer-wins, while the replicas are connected and after a partition.
   private func merges(of item: DataInputs, _ merge: MergeKind, _ preference: Preference)
     -> PlannedComparison?
@@ -85,78 +60,23 @@ extension ComparisonPlanner {
       let first = store.nodes.first
     else { return nil }
     return PlannedComparison(subject: item.name, preference: preference) {
-      let trial = MergeTrial(replicas: min(item.writingReplicas, 30))
-      let delay =
-        store.lag.milliseconds
-        + (store.nodes.map { inputs.roundTrip(from: first, to: $0).medianMilliseconds }.max() ?? 0)
-        / 2
-      let total = node.writers.compactMap { $0.value.rate?.value.perSecond }.reduce(0, +)
-      let stated = node.hottestShare.flatMap { total > 0 ? total * $0.low : nil }
-      let rows = [MergeKind.register, merge].enumerated().map { index, kind in
-        let shares = (stated.map { [$0] } ?? [1 / 60, 1]).map {
-          Comparison.MeasuredValue(
-            id: "lost_share",
-            share: trial.lostShare(
-              kind, overlap: $0 * delay / 1_000, runs: depth.faults, seed: seed))
-        }
-        var connected = shares[shares.count - 1]
-        connected.isUpperBound = stated == nil
-        connected.amount = shares.map(\.amount).uniqued().joined(separator: " to ")
-        let result = trial.run(kind)
-        let apart = Comparison.MeasuredValue(
-          id: "harm:lost-updates", value: Double(result.lost), unit: "count",
-          amount: "\(result.lost) of \(trial.updates)")
-        return Comparison.Row(
-          title: kind.title, algorithm: kind.rawValue, isChosen: index == preference.chosen,
-          isInUse: kind == Self.mergeKind(of: item) && recommendations.marksCurrent,
-          figures: [connected, apart, .init(metadataBytes: result.metadataBytes)],
-          work: .init(
-            benchmark: kind.rawValue, operations: ["merge", "merge state", "merge delta"],
-            size: [.set, .map, .sequence].contains(kind) ? trial.updates : trial.replicas),
-          details: kind == .boundedCounter
-            ? [.init(id: "harm:beyond-bound", SampleMean(Double(result.excess)))] : [])
+      let trips = store.nodes.map {
+        inputs.roundTrip(from: first, to: $0).medianMilliseconds / 1_000
       }
-      var tradeOff = TradeOff(
-        option: merge == .map ? "merging updates of different fields" : "merging")
-      let lost = rows.compactMap { $0.figures[0] }
-      if let stated {
-        // Count only the hot key's updates. If the spec names no hot key, all records are equally
-        // busy, so count all updates.
-        let daily = 86_400 * (node.value.hottestKey == nil ? total : stated)
-        tradeOff.weigh(
-          harm: lost.map { .init(id: "", SampleMean($0.value * daily)) }, "lost updates a day")
-      } else if lost[0].value > 0, lost[1].value == 0 {
-        tradeOff.benefits.append(
-          "avoid losing \(lost[0].amount) of all updates in normal operation")
+      let figures: [BenchmarkFigure: Double?] = [
+        .replicas: Double(item.writingReplicas), .roundTrip: trips.max(),
+        .rate: node.writers.compactMap { $0.value.rate?.value.perSecond }.reduce(0, +),
+        .keys: node.value.items.map { Double($0.value) },
+        .hottestShare: node.value.hottestKey?.value.fraction,
+      ]
+      let kinds = [MergeKind.register, merge]
+      var comparison = experiment(item.name, preference, figures).concurrentUpdates(
+        kinds.map(Contender.init(merging:)))
+      for index in kinds.indices {
+        comparison.rows[index].isInUse =
+          kinds[index] == Self.mergeKind(of: item) && recommendations.marksCurrent
       }
-      tradeOff.weigh(
-        rows.compactMap { $0.figures[2] }, "the metadata")
-      let rate =
-        stated.map { "\(Comparison.MeasuredValue.rounded($0 * 3_600)) updates an hour" }
-        ?? "1 to 60 updates a minute"
-      return Comparison(
-        topic: .conflicts, subject: item.name,
-        title: "\(trial.replicas) replicas update the same \(marked(item.name))",
-        setup:
-          "Simulated at \(rate) and an assumed delay of \(MetricValue.time(delay)).",
-        heading: "Conflict resolution",
-        columns: ["Updates lost", "Lost in a partition", "Metadata"], rows: rows,
-        conclusion: tradeOff.conclusion(preference))
-    }
-  }
-}
-
-extension MergeKind {
-  fileprivate var title: String {
-    switch self {
-    case .register: "Last-writer-wins"
-    case .siblings: "Siblings"
-    case .growOnlyCounter: "G-Counter"
-    case .counter: "PN-Counter"
-    case .boundedCounter: "Escrow counter"
-    case .set: "OR-Set"
-    case .map: "LWW-Map"
-    case .sequence: "Sequence CRDT"
+      return comparison
     }
   }
 }

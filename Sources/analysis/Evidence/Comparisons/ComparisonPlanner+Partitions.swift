@@ -1,3 +1,4 @@
+import Knowledge
 import Analysis
 import Benchmarks
 import Simulation
@@ -70,55 +71,25 @@ extension ComparisonPlanner {
       graph.operation(name).map { node in node.writes.allSatisfy { node.appends(to: $0) } } ?? false
     let options = (isFix ? [ap, cp] : [cp, ap]).map { option in
       var option = option
-      (option.built.statedRate, option.built.run.settings.failover) = (
-        builder.rate(of: name), .none
-      )
+      option.built.run.settings.failover = .none
       // Inserts never overwrite each other. To model that, make the store keep every concurrent
       // version of an item.
       if !isFix, onlyInserts { option.built.run.settings.keepsSiblings = true }
-      if !option.built.hasStatedKeys, !option.built.run.settings.keepsSiblings,
-        !store.isOnlyAppended
-      {
-        option.built.run.load.keys = 1
-      }
       return option
     }
-    return PlannedComparison(
-      subject: name, preference: preference, estimatedEvents: events(of: options)
-    ) {
-      partition(of: name, options, preference, TradeOff(option: isFix ? "CP" : "AP"))
-    }
-  }
-
-  private func partition(
-    of name: String, _ options: [ProtocolOption], _ preference: Preference, _ tradeOff: TradeOff
-  ) -> Comparison {
-    let (built, minute) = (options[0].built, nanoseconds(60_000))
-    let results = options.map { faultTrial($0.built).partition(built.sides, lasting: minute) }
-    var tradeOff = tradeOff
-    var columns = [
-      Column("Writes refused", results.map { .init(id: "refused_per_fault", $0.refused) }),
-      Column(
-        "Writes overwritten",
-        results.map {
-          .init(id: "overwritten_per_fault", $0.overwritten, isUpperBound: !built.hasStatedKeys)
-        }),
+    let (built, load) = (options[0].built, today.built.run.load)
+    let keys: [BenchmarkFigure: Double?] = [
+      .keys: Double(load.keys), .hottestShare: load.hottestShare,
     ]
-    tradeOff.weigh(harm: columns[1].figures, "overwritten writes")
-    tradeOff.weigh(harm: columns[0].figures, "refused writes")
-    columns.append(
-      latency(of: options, from: options.clientRegions.last ?? "", name, unit: "write", &tradeOff))
-    let isRange = !built.hasStatedKeys && results.contains { $0.overwritten.value > 0 }
-    let remark =
-      " A write is overwritten only if both sides replace the value of the same record. For a better estimate, add \(marked("items")) or \(marked("hottest_key")) to the spec."
-    return Comparison(
-      topic: .partition, subject: name,
-      title: "A partition isolates \(marked(built.sites[0].region)) for a minute",
-      setup:
-        "The simulation runs \(marked(name)) at \(options[0].rate(of: "writes")), split evenly among the regions. Stale reads are not counted.",
-      heading: "A write needs", columns: columns.map(\.title),
-      rows: rows(options, preference, columns, timelines: results.map(\.timeline), faults: []),
-      conclusion: tradeOff.conclusion(preference) + (isRange ? remark : ""),
-      parameters: options.parameters, partition: "\(built.partitionSidesText) for 60 s")
+    let figures = (built.hasStatedKeys ? keys : [:]).merging([.rate: builder.rate(of: name)]) { $1 }
+    var contenders = options.contenders(isFix ? "CP" : "AP")
+    contenders[0].weakness = isFix ? "overwritten" : "refused"
+    return planned(name, options, preference, figures: figures) {
+      var comparison = $0.partition(
+        contenders, sides: built.sides, isolating: marked(built.sites[0].region),
+        clients: options.clientRegions.last ?? "", remark: "")
+      comparison.partition = "\(built.partitionSidesText) for 60 s"
+      return comparison
+    }
   }
 }

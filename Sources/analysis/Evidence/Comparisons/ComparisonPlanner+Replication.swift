@@ -38,9 +38,16 @@ extension ComparisonPlanner {
         && $0.unmodeledWait(in: $0.own(store)) == nil
     }
     let timed = all.map {
-      (writer: $0, limit: latencyTarget(of: $0.name)?.milliseconds ?? .infinity)
+      (writer: $0, limit: latencyTarget(of: $0.name) ?? .infinity)
     }
     return timed.sorted { $0.limit < $1.limit }.prefix(4).map(\.writer)
+  }
+
+  /// An operation's tightest latency target, in milliseconds.
+  private func latencyTarget(of operation: String) -> Double? {
+    let entries = graph.operation(operation)?.plan.requirements.latency?.value.entries ?? []
+    return entries.filter { $0.percent.fraction >= 0.5 }.map(\.duration.value.inMilliseconds).filter
+    { $0 > 0 }.min()
   }
 
   /// Compares a store's commit policy with `alternative`, using the first writing operation for
@@ -62,7 +69,7 @@ extension ComparisonPlanner {
         continue
       }
       return failover(
-        of: store, writer.name, zip(options, titles).map { $0.titled($1) }, preference,
+        of: store, zip(options, titles).map { $0.titled($1) }, preference,
         assuming: assuming)
     }
     return nil
@@ -156,8 +163,7 @@ extension ComparisonPlanner {
       waiting.titled("A synchronous remote copy"),
     ]
     return failover(
-      of: name, writer.name, options, .kept(for: met([.survive], by: writer.name)), assuming: "",
-      losing: .init(regionOf: today.built.sites[0], remedy: "a remote copy"))
+      of: name, options, .kept(for: met([.survive], by: writer.name)), remoteCopy: true)
   }
 
   /// Compares a commit policy that the report leaves unchanged with a safer or cheaper alternative,

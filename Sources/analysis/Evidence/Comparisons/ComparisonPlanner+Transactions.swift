@@ -14,7 +14,7 @@ extension ComparisonPlanner {
       ![.localTransaction, .databaseTransaction, .tryConfirmCancel].contains(
         operation.coordination),
       graph.description.blueprints.owner(of: name, in: "operations") == nil,
-      kind != nil || !recommendations.isOutlined(name)
+      analysis.outlines["operations.\(name)"].isEmpty
     else { return nil }
     let declared: [StepCoordination?: ProtocolKind] = [
       .twoPhaseCommit: .twoPhaseCommit, .sagaChoreography: .choreography,
@@ -23,19 +23,11 @@ extension ComparisonPlanner {
     guard declared[operation.coordination] ?? own == own else { return nil }
     var builder = builder
     builder.omitsExternalTime = true
-    let titles: [ProtocolKind: String] = [
-      .twoPhaseCommit: "Two-phase commit", .saga: "Saga with durable progress",
-      .choreography: "Choreographed saga", .stepAfterStep: "Steps without durable progress",
-    ]
-    let option = ProtocolOption(
-      builder, RunTarget(.steps(operation: name), kind ?? own), isSpecified: isSpecified)
-    let isForgetful = option?.built.run.settings.persistsDecision == false
-    return option?.titled(
-      isForgetful ? "Two-phase commit without a coordinator log" : titles[kind ?? own] ?? "")
+    return ProtocolOption(
+      builder, RunTarget(.steps(operation: name), kind ?? own), isSpecified: isSpecified
+    )
+    .map { $0.titled(Contender(coordinating: $0.built).title) }
   }
-
-  /// The assumed time until a crashed process, or its replacement, runs again.
-  static let downtime = nanoseconds(5_000)
 
   private func coordination(
     of name: String, _ first: ProtocolOption?, _ second: ProtocolOption?, _ preference: Preference
@@ -48,90 +40,20 @@ extension ComparisonPlanner {
     let isLogAdded =
       first.isSpecified && first.kind == .twoPhaseCommit && second.kind == .twoPhaseCommit
     let options = [first, second, isLogAdded ? steps(builder, name, .saga) : nil].compactMap(\.self)
-    return PlannedComparison(
-      subject: name, preference: preference, estimatedEvents: events(of: options)
-    ) {
-      let trials = options.map { option in
-        // Include the latency of external services here, because a crash can also occur during
-        // those calls.
+    let isPartial = operation.hasDuration || !RunBuilder.externalParticipants(operation).isEmpty
+    return planned(name, options, preference, faults: [.outageAndRestart]) {
+      // A crash can also occur during an external call, so those runs include its time.
+      let whole = options.map { option in
         var builder = option.builder
         builder.omitsExternalTime = false
-        var built = (try? builder.run(option.target)) ?? option.built
-        if !built.hasStatedKeys { built.run.load.keys = 1 }
-        return faultTrial(built)
+        return (try? builder.run(option.target)) ?? option.built
       }
-      let works = zip(options, trials).map { option, trial in
-        let work = trial.interruptedWork(downtime: Self.downtime)
-        // The moment between two steps can be too short to hit beside a slow call, so omit the call.
-        return option.kind == .stepAfterStep && work.abandoned.value == 0
-          ? faultTrial(option.built).interruptedWork(downtime: Self.downtime) : work
-      }
-      let locks = options.map { $0.kind == .twoPhaseCommit }
-      let abandoned = works.map {
-        Comparison.MeasuredValue(id: "abandoned_per_fault", $0.abandoned)
-      }
-      var columns = [Column("Left unfinished and unnoticed", abandoned)]
-      var tradeOff = TradeOff(
-        option: locks[1]
-          ? locks[0] ? "a durable coordinator" : "two-phase commit"
-          : first.kind == .stepAfterStep ? "recording each step" : "a saga")
-      tradeOff.weigh(harm: abandoned, "abandoned requests", per: "crashes")
-      var remark = ""
-      if locks.contains(true) {
-        let isRange = !first.built.hasStatedKeys
-        let blocked = options.indices.map { index -> Comparison.MeasuredValue in
-          guard !locks[index] || works[index].abandoned.value == 0 else {
-            return .init(
-              id: "blocked_per_fault", value: .infinity, unit: "count", amount: "unbounded")
-          }
-          let count = locks[index] ? trials[index].blockedRequests(by: works[index]) : SampleMean(0)
-          return .init(id: "blocked_per_fault", count, isUpperBound: isRange)
-        }
-        let exposed = zip(works, locks).map {
-          Comparison.MeasuredValue(id: "exposed_per_fault", $1 ? SampleMean(0) : $0.stuck)
-        }
-        columns += [Column("Others blocked", blocked), Column("Seen half done", exposed)]
-        if blocked.contains(where: \.value.isInfinite) {
-          remark =
-            " Without a log, the rows stay locked until an operator commits or aborts each transaction."
-        } else {
-          tradeOff.weigh(harm: blocked, "blocked requests")
-          tradeOff.weigh(
-            harm: exposed,
-            "requests that others see half done")
-          if isRange {
-            remark =
-              " Only requests for the same row are blocked. For a better estimate, add \(marked("hottest_key")) to the spec."
-          }
-        }
-      }
-      columns.append(latency(of: options, from: region, name, unit: "request", &tradeOff))
-      let isPartial = operation.hasDuration || !RunBuilder.externalParticipants(operation).isEmpty
-      var rows = rows(
-        options, preference, columns, timelines: zip(trials, works).map(Self.timeline),
-        faults: [.outageAndRestart])
-      for (index, work) in works.enumerated() {
-        rows[index].details += [
-          .init(id: "stuck_per_fault", work.stuck),
-          .init(
-            id: "stuck_for", nanoseconds: work.abandoned.value > 0 ? nil : work.duration,
-            otherwise: "until repaired by hand"),
-        ]
-      }
-      return Comparison(
-        topic: .transaction, subject: name, title: "The process that runs \(marked(name)) crashes",
-        setup:
-          "Simulated \(operation.stated.every == nil ? "" : "during a run, ")at \(first.rate(of: "requests")), for one crash"
-          + (isPartial ? ". Latencies cover only the coordination." : ".")
-          + first.placementNote,
-        heading: locks.contains(true) ? "Atomic commit" : "Coordination",
-        columns: columns.map(\.title), rows: rows,
-        conclusion: tradeOff.conclusion(preference) + remark, parameters: options.parameters)
+      return $0.coordinatorCrash(
+        options.map { Contender(coordinating: $0.built) }, whole: whole, clients: region,
+        remark:
+          "Each request has \(operation.commands.count) steps\(isPartial ? ", and latencies cover only their coordination" : "").\(first.placementNote)"
+      )
     }
-  }
-
-  static func timeline(_ trial: FaultTrial, _ work: FaultTrial.InterruptedWork) -> RequestTimeline {
-    trial.outage(.leaderCrash, lasting: downtime, recovery: downtime, lost: work.abandoned).timeline
   }
 
   func changedTransaction(of name: String, in fixed: RunBuilder) -> PlannedComparison? {
@@ -148,24 +70,9 @@ extension ComparisonPlanner {
   func pattern(_ option: String, of operation: OperationInputs) -> PlannedComparison? {
     let name = operation.name
     let preference = Preference.kept(for: met([.atomicity], by: name))
-    let isOutlined = recommendations.isOutlined(name)
-    guard option == "two-phase-commit" else {
-      guard isOutlined else { return keptTransaction(operation) }
-      let titles =
-        option == "saga-orchestration" ? nil : ["A call without a record", "A recorded intent"]
-      // The simulation commits each record locally, so it would understate a commit across regions.
-      guard
-        titles == nil
-          || analysis.facts.graph.operation(name)?.writtenStores.contains(
-            where: \.waitsForAnotherRegion) != true
-      else { return nil }
-      let options = [ProtocolKind.stepAfterStep, .saga].enumerated().map { index, kind in
-        steps(builder, name, kind).map { $0.titled(titles?[index] ?? $0.title) }
-      }
-      return coordination(of: name, options[0], options[1], preference)
-    }
-    guard isOutlined || keeps(.transaction, of: name),
-      let durable = steps(builder, name, .twoPhaseCommit, isSpecified: !isOutlined),
+    guard option == "two-phase-commit" else { return keptTransaction(operation) }
+    guard keeps(.transaction, of: name),
+      let durable = steps(builder, name, .twoPhaseCommit, isSpecified: true),
       durable.built.run.settings.persistsDecision
     else { return nil }
     var forgetful = durable.builder

@@ -35,14 +35,16 @@ package struct Recommendations: Sendable {
     }
   }
 
-  /// The analysis of the existing system, or of the proposed one.
   package let analysis: Analysis
   /// The steps, with the most important first.
   let steps: [Step]
   /// The decisions of the approach, with the most important first.
   let decisions: [Decision]
-  /// Whether the adviser made the decisions, and wrote the spec.
-  package var isAdvised = false
+  /// The benchmarks of the adviser's decisions, for a spec without stores. A report has the first
+  /// `reportedRequests`.
+  package var requests: [BenchmarkRequest]?
+  package var reportedRequests = 0
+
   package init(_ analysis: Analysis, steps: [Step] = [], decisions: [Decision] = []) {
     (self.analysis, self.steps, self.decisions) = (analysis, steps, decisions)
   }
@@ -54,10 +56,6 @@ package struct Recommendations: Sendable {
   /// replaces it.
   var marksCurrent: Bool { !analysis.description.isNew || !steps.isEmpty }
 
-  /// Whether an operation's protocol is advised or outlined, and so does not follow from its steps.
-  func isOutlined(_ operation: String) -> Bool {
-    isAdvised || !analysis.outlines["operations.\(operation)"].isEmpty
-  }
 }
 
 /// A comparison that has not run yet.
@@ -109,6 +107,12 @@ package struct ComparisonPlanner: Sendable {
   package func run(budget: Int = .max) -> EvidenceReport {
     var report = EvidenceReport()
     (report.depth, report.seed) = (depth, seed)
+    if let requests = recommendations.requests {
+      report.comparisons = requests.prefix(runsAll ? .max : recommendations.reportedRequests).map {
+        Experiment.run($0, depth: depth, seed: seed)
+      }
+      return report
+    }
     var left = budget
     var settled: Set<[String]> = []
     for (topic, plan) in candidates where runsAll || report.comparisons.count < Self.limit {
@@ -218,8 +222,6 @@ package struct ComparisonPlanner: Sendable {
       case .replication where decision.option == "byzantine":
         [(.consensus, { consensus(in: name) })]
       case .replication: schemes(of: name, against: decision.harm)
-      case .conflicts where decision.harm != nil && decision.option == "last-writer-wins-hlc":
-        [(.conflicts, { removal(of: name) })]
       case .transaction:
         [(.transaction, { inputs.operation(name).flatMap { pattern(decision.option, of: $0) } })]
       case .publication: [(.publication, { publication(of: name) })]
@@ -331,9 +333,4 @@ package struct ComparisonPlanner: Sendable {
     let all = graph.operation(operation).map { analysis.requirements[$0].byKind } ?? []
     return kinds.compactMap { kind in all.first { $0.kind == kind }?.result }
   }
-}
-
-/// Wraps a name or key in `ValueText.nameMarks`, for use in a sentence.
-func marked(_ name: String) -> String {
-  "\(ValueText.nameMarks.start)\(ValueText.unmarked(name))\(ValueText.nameMarks.end)"
 }

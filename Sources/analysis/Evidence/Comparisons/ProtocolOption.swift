@@ -1,3 +1,4 @@
+import Algorithms
 import Analysis
 import Benchmarks
 import SystemGraph
@@ -53,31 +54,20 @@ struct ProtocolOption {
     built.assumesPlace ? " Stores without a location are assumed to be in one zone." : ""
   }
 
-  /// The load, such as `184 writes/s`.
-  func rate(of noun: String) -> String {
-    let number =
-      built.rate < 10
-      ? Comparison.MeasuredValue.rounded(built.rate) : BenchmarkNumber.fixed(built.rate, places: 0)
-    return (built.statedRate == nil ? "an assumed " : "") + "\(number) \(noun)/s"
+}
+
+extension [ProtocolOption] {
+  var parameters: [ParameterInUse] {
+    flatMap(\.built.parameters).filter { $0.field != "--set" }.uniqued(on: \.name)
   }
 
-  var work: Comparison.Work? {
-    let nodes = built.run.deployment.nodes.count
-    func work(_ benchmark: String, _ operation: String, _ size: Int) -> Comparison.Work {
-      .init(benchmark: benchmark, operations: [operation], size: size)
-    }
-    let name = built.run.kind.rawValue
-    return switch built.run.kind {
-    case .raft, .multiPaxos: work(name, "leader", nodes)
-    case .pbft: work(name, "primary", nodes)
-    case .asynchronous: work("primary-backup", "asynchronous", nodes)
-    case .synchronous, .semiSynchronous: work("primary-backup", "synchronous", nodes)
-    case .leaderlessQuorum: work(name, "coordinator", nodes)
-    case .twoPhaseCommit: work(name, "coordinator", nodes - 1)
-    case .saga: work(name, "complete", built.run.settings.steps?.count ?? 1)
-    case .heartbeat: work("missed-heartbeats", "heartbeat", 1)
-    case .phiAccrual: work(name, "heartbeat", 1_000)
-    default: nil
-    }
+  /// The client regions that the first two options share, sorted by distance from the first node.
+  var clientRegions: [String] {
+    self[1].built.clientRegionsByDistance.filter(self[0].built.clientRegions.contains)
+  }
+
+  /// The rows of a benchmark, whose sentence calls the second one `phrase`.
+  func contenders(_ phrase: String) -> [Contender<BuiltRun>] {
+    map { Contender($0.built, $0.title, phrase) }
   }
 }

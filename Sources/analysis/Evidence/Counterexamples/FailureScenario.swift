@@ -1,3 +1,5 @@
+import Benchmarks
+import Simulation
 import Analysis
 import Knowledge
 import ReferenceAlgorithms
@@ -58,6 +60,22 @@ struct ScenarioContext {
   /// Returns the duration that the command line sets for a parameter, if any.
   func set(_ parameter: Parameter) -> Nanoseconds? {
     changes.last { $0.parameter == parameter }.map { max(1_000_000, nanoseconds($0.value)) }
+  }
+
+  /// A run of a protocol with one node in each place, as the benchmarks build it.
+  func run(_ kind: ProtocolKind, on places: [Place], _ settings: ProtocolSettings) -> ProtocolRun {
+    var sites = SiteBuilder(inputs)
+    for place in places { sites.addNode(place) }
+    return ProtocolRun(kind, on: sites.site, settings: settings, seed: seed)
+  }
+
+  /// The run of a leaderless store with the given write quorum.
+  func quorums(
+    on places: [Place], write: Int, keepsSiblings: Bool = false, faults: [FaultSchedule.Entry]
+  ) -> ScriptedRun<LeaderlessQuorum>? {
+    var settings = ProtocolSettings()
+    (settings.readQuorum, settings.writeQuorum, settings.keepsSiblings) = (1, write, keepsSiblings)
+    return ScriptedRun(run(.leaderlessQuorum, on: places, settings), faults: faults)
   }
 
   /// The store to simulate: the subject itself, the store that it monitors if it is a failure

@@ -1,3 +1,4 @@
+import Simulation
 import Algorithms
 import Analysis
 import Benchmarks
@@ -71,14 +72,31 @@ struct ReplicaSet {
 
   var all: [NodeID] { Array(places.indices) }
 
+  /// The run of a primary and its standbys, whose failover manager is one further node.
+  func primaryBackup(
+    failover policy: ProtocolSettings.Failover = .unfenced, _ context: ScenarioContext,
+    faults: [FaultSchedule.Entry]
+  ) -> ScriptedRun<PrimaryBackup>? {
+    var settings = ProtocolSettings()
+    settings.standbysAwaited = ackTimeout == nil ? minAcks - 1 : places.count - 1
+    (settings.minStandbys, settings.semiSynchronousTimeout) = (minAcks - 1, ackTimeout ?? 0)
+    (settings.failover, settings.failoverTimeout, settings.heartbeat) = (
+      policy, failover, failover / 25
+    )
+    settings.lag = 0
+    return ScriptedRun(context.run(leaderProtocol, on: places, settings), faults: faults)
+  }
+
   /// The duration of the leader's lease, if the leader uses one.
   var lease: Nanoseconds { failover / 5 * 4 }
 
   /// The name of the simulated protocol that has the same acknowledgment policy as these replicas.
   var model: String {
-    let led: ProtocolKind =
-      ackTimeout != nil ? .semiSynchronous : minAcks > 1 ? .synchronous : .asynchronous
-    return (hasLeader ? led : .leaderlessQuorum).rawValue
+    (hasLeader ? leaderProtocol : .leaderlessQuorum).rawValue
+  }
+
+  private var leaderProtocol: ProtocolKind {
+    ackTimeout != nil ? .semiSynchronous : minAcks > 1 ? .synchronous : .asynchronous
   }
 
   /// The number of replicas that form a majority, and a description of them. A leaderless store

@@ -56,7 +56,7 @@ package struct EvidenceJSON {
     object["value"] = figure.finiteValue.map { .double($0) } ?? .null
     object["unit"] = .string(figure.unit)
     if let margin = figure.margin { object["margin"] = .double(margin) }
-    if figure.isUpperBound { object["upper_bound"] = true }
+
     if let total = figure.total { object["of"] = JSONValue(total) }
     let direct: JSONValue = [
       "protocol": .string(row.algorithm), "set": .array([]), "faults": .array([]),

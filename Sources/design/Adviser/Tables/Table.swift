@@ -97,6 +97,17 @@ package struct Option: Sendable {
     let no: [Edit]
   }
 
+  /// The fault that tells the option from its rival, or the reason that none can.
+  package struct Benchmark: Sendable {
+    package let condition: Program?
+    package var fault: BenchmarkFault?
+    /// The rival, the row that stands for the option, and any further rows.
+    var rows: [BenchmarkOption] = []
+    /// The figures that differ from those of the subject's `setup`.
+    var figures: [BenchmarkFigure: Program] = [:]
+    package var reason: String?
+  }
+
   /// A requirement or a rule that the option affects, if the condition holds.
   struct Effect<Target: Sendable>: Sendable {
     let target: Target
@@ -121,8 +132,8 @@ package struct Option: Sendable {
   package let paragraphs: [Paragraph: TextTemplate]
   package let failures: [ChecklistFailure: TextTemplate]
   let fork: Fork?
-  /// The comparison that measures it, with the option's name there and what its rival would break.
-  package let benchmark: (topic: String, option: String, harm: AvoidedHarm)?
+  /// The first of these whose condition holds measures it.
+  package let benchmarks: [Benchmark]
   let edits: [Edit]
   /// The rules that report what the option's text says that it gives up or does not cover.
   let admitted: [Effect<String>]
@@ -136,4 +147,6 @@ enum Stage: Sendable {
   case terms(SubjectType, name: String, [(term: String, pattern: Pattern)])
   case groups(scheme: Program, tier: Program)
   case table(Table)
+  /// The figures on which the benchmarks of a type of subject run.
+  case setup(SubjectType, [BenchmarkFigure: Program])
 }

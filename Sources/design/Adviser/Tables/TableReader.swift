@@ -12,6 +12,7 @@ struct TableReader {
   func stages(_ entry: YAMLNode) -> [Stage] {
     let pairs = entry.pairs ?? []
     if let node = pairs.value(named: "groups") { return [groups(node)].compactMap(\.self) }
+    if pairs.value(named: "setup") != nil { return [setup(entry)].compactMap(\.self) }
     if pairs.value(named: "traits") != nil { return traits(entry) }
     return [table(entry, isNote: pairs.value(named: "note") != nil)].compactMap(\.self)
       .map(Stage.table)
@@ -123,7 +124,8 @@ struct TableReader {
       paragraphs: templates(fields, in: scope),
       failures: failures.map { templates($0, in: scope) } ?? [:],
       fork: fields["fork"].flatMap { fork($0, in: scope) },
-      benchmark: fields["benchmark"].flatMap(benchmark), edits: edits(fields["edits"], in: scope),
+      benchmarks: benchmarks(fields["benchmark"], in: scope),
+      edits: edits(fields["edits"], in: scope),
       admitted: effects(fields["admits"], in: scope) { reader.text($0, "a rule") },
       sources: reader.sources(fields["sources"]))
   }
@@ -153,15 +155,6 @@ struct TableReader {
 
   private func edits(_ node: YAMLNode?, in scope: Environment) -> [Edit] {
     reader.list(node, "a list of edits").compactMap { edit($0, in: scope) }
-  }
-
-  private func benchmark(_ node: YAMLNode) -> (String, String, AvoidedHarm)? {
-    let fields = reader.fields(
-      node, of: "'benchmark'", known: ["topic", "option", "harm"], required: ["topic", "harm"])
-    guard let topic = reader.identifier(fields["topic"]),
-      let harm = reader.word(fields["harm"], "harm", as: AvoidedHarm.self)
-    else { return nil }
-    return (topic, reader.identifier(fields["option"]) ?? "", harm)
   }
 
   private func requirement(_ node: YAMLNode) -> RequirementKind? {

@@ -74,7 +74,8 @@ struct Explain: ParsableCommand {
   private func document() throws -> String {
     let session = try common.session()
     if let page = try session.blueprintPage(words.joined(separator: " ")) { return page }
-    let handbook = Handbook(try session.knowledge(withExamples: !words.isEmpty))
+    let handbook = Handbook(
+      try session.knowledge(withExamples: !words.isEmpty), timings: BuiltIn.timings)
     if all { return try isHTML ? handbook.html(files: Self.files) : handbook.markdown }
     if words.isEmpty { return handbook.contents }
     let asked = words.joined(separator: " ")

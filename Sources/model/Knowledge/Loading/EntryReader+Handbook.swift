@@ -18,13 +18,14 @@ extension EntryReader {
     func lines(_ key: String) -> [String] { texts(fields[key], key).compactMap { text($0, key) } }
     let see = references(fields["see"], "see")
     pagesUsed += see
-    let measured = references(fields["measured"], "measured")
-    costsUsed += measured
+    let measured = texts(fields["measured"], "measured").compactMap {
+      word($0, "benchmark", as: BenchmarkFault.self)
+    }
     return Article(
       id: id, title: line("title"), words: lines("words"), linked: lines("linked"),
       summary: line("is"), steps: lines("how"), drawing: text(fields["drawing"], "a drawing"),
       take: lines("take"), avoid: lines("avoid"), traps: lines("traps"), costs: line("costs"),
-      measured: measured.map(\.key), users: line("used_by"), runs: articleRuns(fields["run"]),
+      measured: measured, users: line("used_by"), runs: articleRuns(fields["run"]),
       see: see.map(\.key), sources: sources(fields["sources"]))
   }
 
@@ -67,16 +68,4 @@ extension EntryReader {
       summary: text(fields["is"], "is") ?? "", edits: edits, rules: rules.map(\.key))
   }
 
-  func costTables(_ node: YAMLNode) -> [CostTable] {
-    named(node, "the list of costs").map { id, _, value in
-      let keys = ["note", "columns", "rows"]
-      let fields = fields(value, of: "a table of costs", known: keys, required: keys)
-      func cells(_ row: YAMLNode?) -> [String] {
-        list(row, "a row").compactMap { text($0, "a cell") }
-      }
-      return CostTable(
-        id: id, note: text(fields["note"], "a note") ?? "", columns: cells(fields["columns"]),
-        rows: list(fields["rows"], "rows").map { cells($0) })
-    }
-  }
 }

@@ -134,8 +134,6 @@ package final class EntryReader {
   var optionsRun: [(key: String, node: YAMLNode)] = []
   /// References to handbook pages.
   var pagesUsed: [(key: String, node: YAMLNode)] = []
-  /// References to tables of measured costs.
-  var costsUsed: [(key: String, node: YAMLNode)] = []
   /// References to finding rules.
   var rulesUsed: [(key: String, node: YAMLNode)] = []
 

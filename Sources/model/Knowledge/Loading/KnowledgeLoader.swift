@@ -65,7 +65,6 @@ struct KnowledgeLoader {
     case .definitions(let facts): base.definitions += facts
     case .terms(let terms): base.lazyTerms.append(terms)
     case .chapter(let chapter): base.lazyChapters.append(chapter)
-    case .costs(let tables): base.lazyCosts.append(tables)
     case .patternSpecs(let specs): base.lazyPatternSpecs.append(specs)
     case .checklist(let items): add(items, to: \.checklist, path, reader)
     case .scenarios(let scenarios): base.lazyScenarios.append(scenarios)
@@ -107,13 +106,12 @@ struct KnowledgeLoader {
     let scenarios = base.scenarios.map(\.id)
     let options = base.approaches.flatMap { topic in topic.options.map { "\(topic.id)/\($0.id)" } }
     let pages = readers.contains { !$0.pagesUsed.isEmpty } ? base.pageIDs : []
-    let costs = readers.contains { !$0.costsUsed.isEmpty } ? base.costs.map(\.id) : []
     var diagnostics: [Diagnostic] = []
     for reader in readers {
       let uses: [([(key: String, node: YAMLNode)], [String], String)] = [
         (reader.citedKeys, citations, "citation"), (reader.categoriesUsed, categories, "category"),
         (reader.learnUsed, topics, "learning topic"), (reader.pagesUsed, pages, "page"),
-        (reader.rulesUsed, rules, "finding rule"), (reader.costsUsed, costs, "table of costs"),
+        (reader.rulesUsed, rules, "finding rule"),
         (reader.scenariosUsed, scenarios, "scenario"), (reader.optionsRun, options, "option"),
       ]
       for (used, known, what) in uses {

@@ -25,7 +25,6 @@ struct ParsedKnowledgeFile: @unchecked Sendable {
     case definitions([DefinedField])
     case terms(Once<[Term]>)
     case chapter(Once<Chapter>)
-    case costs(Once<[CostTable]>)
     case patternSpecs(Once<[PatternSpec]>)
     case checklist([ChecklistItem])
     case scenarios(Once<[Scenario]>)
@@ -94,7 +93,6 @@ struct ParsedKnowledgeFile: @unchecked Sendable {
         help: "write each topic as a table in adviser/; see `man dsdesign-rules`")
       return .nothing
     case ("products", _): return .products([reader.product(root)].compactMap(\.self))
-    case ("handbook", "costs.yaml"): return .costs(reader.parseLazily { $0.costTables(root) })
     case ("handbook", "specs.yaml") where root.items != nil:  // A map is a chapter of that name.
       return .patternSpecs(reader.parseLazily { $0.patternSpecs(root) })
     case ("handbook", _): return .chapter(reader.parseLazily { $0.chapter(root) })

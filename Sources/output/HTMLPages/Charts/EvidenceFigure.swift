@@ -1,8 +1,8 @@
 import Markup
 import ReportModel
 
-/// The chart of a benchmark. The report's first benchmark is drawn as a timeline of requests if it
-/// has that data. All other benchmarks are drawn as bar charts.
+/// The chart of a benchmark. It is a timeline of requests if the benchmark has that data, and otherwise
+/// a bar chart of each column.
 struct EvidenceFigure {
   let comparison: ReportedEvidence.Benchmark
   /// The benchmark's index in the report, which makes the element IDs unique.
@@ -10,7 +10,7 @@ struct EvidenceFigure {
 
   /// The figure, or `nil` if all options have the same results.
   var figure: PageFigure? {
-    if index == 0, let timeline = TimelineFigure(comparison) { return timeline.figure }
+    if let timeline = TimelineFigure(comparison, index: index) { return timeline.figure }
     var markup = HTMLBuilder()
     for chart in comparison.columns.indices.compactMap(chart) {
       markup.element("p", ["class": "measure"], chart.title)
@@ -22,13 +22,10 @@ struct EvidenceFigure {
       caption: "The results from the table above in which the options differ.", svg: markup.text)
   }
 
-  /// Returns a bar chart of one column of the benchmark's results; `nil` if a value is missing or
-  /// all options have the same value.
+  /// Returns a bar chart of one column of the benchmark's results; `nil` if all options have the same value.
   private func chart(_ column: Int) -> BarChart? {
-    let figures = comparison.options.compactMap { $0.figures[column] }
-    guard figures.count == comparison.options.count, Set(figures.map(\.text)).count > 1 else {
-      return nil
-    }
+    let figures = comparison.options.map { $0.figures[column] }
+    guard Set(figures.map(\.text)).count > 1 else { return nil }
     let bars = zip(comparison.options, figures).map { row, figure in
       BarChart.Bar(
         label: row.label,

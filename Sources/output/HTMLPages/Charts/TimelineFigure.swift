@@ -7,11 +7,13 @@ import TextFormatting
 struct TimelineFigure {
   private let comparison: ReportedEvidence.Benchmark
   private let timelines: [ReportedEvidence.Timeline]
+  private let id: String
 
   private static let (top, height) = (18.0, 36.0)
 
   /// Returns `nil` if the benchmark has no request timeline.
-  init?(_ comparison: ReportedEvidence.Benchmark) {
+  init?(_ comparison: ReportedEvidence.Benchmark, index: Int) {
+    id = "figure-evidence-\(index)"
     (self.comparison, timelines) = (comparison, comparison.options.compactMap(\.timeline.value))
     if timelines.isEmpty { return nil }
   }
@@ -25,7 +27,7 @@ struct TimelineFigure {
       let results = zip(comparison.columns, row.cells).map { "\($0): \($1)." }
       markup.element("p", ["class": "measure"], row.label)
       markup.drawing(
-        id: "figure-evidence-0-\(index)-0", title: row.label,
+        id: "\(id)-\(index)-0", title: row.label,
         summary: results.joined(separator: " "),
         size: ["class": "timeline", "width": "100%", "height": "74"]
       ) {
@@ -33,9 +35,9 @@ struct TimelineFigure {
       }
     }
     return PageFigure(
-      id: "figure-evidence-0", title: InlineReader.read(comparison.title).plain,
+      id: id, title: InlineReader.read(comparison.title).plain,
       caption:
-        "The outcome of requests, by the time at which they are sent. A brief loss is drawn wider than it is.",
+        "The outcome of requests, by the time at which they are sent. A lost write was acknowledged first, and a brief loss is drawn wider than it is.",
       svg: markup.text)
   }
 

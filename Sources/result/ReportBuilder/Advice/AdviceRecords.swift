@@ -106,8 +106,8 @@ struct AdviceRecords {
       consequences: costs.isEmpty
         ? "It has to be built and operated." : costs.joined(separator: " "),
       evidence: nil, revisitWhen: nil, simpler: nil)
-    let benchmarks = evidence.comparisons.indices.filter {
-      first.choice.benchmark?.topic == evidence.comparisons[$0].topic.decisions.first
+    let benchmarks = evidence.comparisons.indices.filter { index in
+      decisions.contains { $0.id == evidence.comparisons[index].decisionID }
     }
     var content = ReportedRecords.Content(
       decision: record, chosen: chosen, benchmarks: benchmarks, footnotes: [])

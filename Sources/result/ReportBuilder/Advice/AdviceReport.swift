@@ -42,6 +42,27 @@ package struct AdviceReport: Sendable {
       advice.passages(of: ranked) { [$0.fork?.text] }.prefix(isFull ? .max : Self.limits.forks))
   }
 
+  /// The benchmarks of the decisions, and how many of them a report has: that of a leading decision,
+  /// and one more on a question that the user's `problem` names.
+  var benchmarks: (all: [BenchmarkRequest], reported: Int) {
+    let named = Set(advice.decisions.filter { $0.choice.paragraphs[.reply] != nil }.map(\.question))
+    let measured = (leading.map(\.first) + ranked.uniqued { [$0.topic, $0.option] }).compactMap {
+      decision in
+      advice.benchmark(of: decision).map { (decision: decision, request: $0) }
+    }
+    let first = measured.prefix(1).filter { pair in
+      leading.contains { $0.first.id == pair.decision.id }
+    }
+    let second = measured.first {
+      named.contains($0.decision.question) && $0.request.fault != first.first?.request.fault
+    }
+    let reported = first + [second].compactMap(\.self)
+    let all = (reported + measured).map(\.request).uniqued {
+      [$0.fault.rawValue, $0.options[1].rawValue]
+    }
+    return (all, reported.count)
+  }
+
   /// The first sentences of the report.
   var leads: [String] { leading.map(\.text) }
 

@@ -40,8 +40,6 @@ struct AdviceResult: Sendable {
     }
     result.target = Once { target }
     result.charts = Once { builder.charts(ofAdvice: .dataFlow(of: spec)) }
-    result.evidence = ordinary.evidence.renaming(
-      ordinary.evidence.benchmarks.isEmpty ? [] : proposal.newNames)
     result.review = Once { review }
     result.records = { AdviceRecords(advice).records(builder.report.evidence) }
     result.data = { withFixes in

@@ -62,30 +62,6 @@ import Testing
     check(work(.stepAfterStep).abandoned, rate * (trip + 2) / 1_000)
   }
 
-  @Test(arguments: [0.1, 0.5])
-  func `stuck transactions block another coordinator's requests for a hot row`(share: Double) {
-    var run = run(.twoPhaseCommit, nodes: 3, trip: 40)
-    (run.load.keys, run.load.hottestShare) = (1_000_000, share)
-    let trial = FaultTrial(run, rate: 100, faults: 24)
-    let work = trial.interruptedWork(downtime: Self.time(1_000))
-    (run.load.perSecond, run.load.warmUp, run.load.duration, run.load.settling) = (
-      100, 0, Self.time(200), Self.time(100)
-    )
-    var scenario = TwoPhaseCommitBench(run: run).scenario
-    scenario.environment.faults = FaultSchedule([.init(at: Self.time(200), .crash([.node(0)]))])
-    let refusals = (1...200).map { seed -> Int in
-      var simulator = scenario.run(seed: UInt64(seed)).simulator
-      _ = simulator.submit(Transaction([.init(participant: 2, key: 1_000_000, value: 0)]), to: 1)
-      while let event = simulator.next(until: Self.time(600)) {
-        if case .answered(_, .aborted) = event { return 1 }
-      }
-      return 0
-    }
-    check(
-      SampleMean(of: refusals).scaled(by: 100 * share * Double(work.duration) / 1e9),
-      trial.blockedRequests(by: work).value)
-  }
-
   @Test(arguments: [5.0, 2_000], [(2.0, 0.0), (30, 0), (2, 500)])
   func `a dual write loses the rate times the unpublished time`(
     rate: Double, times: (commit: Double, outage: Double)
@@ -190,13 +166,15 @@ import Testing
     run.settings.electionTimeout = Self.time(times.timeout)...Self.time(2 * times.timeout)
     run.settings.heartbeat = Self.time(times.timeout / 10)
     let gap = FaultTrial(run, rate: 1, faults: 48).failovers(recovery: Self.time(5 * times.timeout))
-      .gap
     check(gap, 4 / 3 * times.timeout + 3 * times.trip)
   }
 
   @Test(arguments: [4, 5, 7])
-  func `a lying leader splits Raft, but not PBFT`(nodes: Int) {
-    #expect(EquivocationTrial(run(.raft, nodes: nodes, trip: 2)).diverges)
+  func `a lying leader splits Raft and Paxos, but not PBFT`(nodes: Int) {
+    // The smaller half of the followers disagrees with the larger one.
+    for kind in [ProtocolKind.raft, .multiPaxos] {
+      #expect(EquivocationTrial(run(kind, nodes: nodes, trip: 2)).dissenters == (nodes - 1) / 2)
+    }
     let tolerant = EquivocationTrial(run(.pbft, nodes: nodes, trip: 2))
     #expect(!tolerant.diverges && tolerant.logs.contains { Set($0) == [1, 2] })
   }

@@ -50,9 +50,10 @@ struct ConflictScenario: FailureScenario {
     let conflict: Siblings.Conflict = kept == nil ? .lastWriterWins : .siblings
     let end = 10 * ScenarioContext.second
     guard
-      var cluster = Cluster<LeaderlessQuorum>(
-        places, quorum: needsMajority ? places.count / 2 + 1 : isPartitioned ? 1 : replicas.minAcks,
-        conflict: conflict, context,
+      var cluster = context.quorums(
+        on: places,
+        write: needsMajority ? places.count / 2 + 1 : isPartitioned ? 1 : replicas.minAcks,
+        keepsSiblings: kept != nil,
         faults: isPartitioned ? [.cut([0], from: Array(places.indices.dropFirst()), for: end)] : [])
     else { return nil }
     cluster.write(1, to: 0, at: 0, key: 1)

@@ -72,19 +72,16 @@ struct DataLossScenario: FailureScenario {
     }
     let faults: [FaultSchedule.Entry] = [.cut(failed, from: left), .crash(failed, at: end)]
     guard replicas.hasLeader else {
-      return Cluster<LeaderlessQuorum>(
-        replicas.places, quorum: replicas.minAcks, context, faults: faults
-      )
-      .map { trace($0, replicas) }
+      return context.quorums(on: replicas.places, write: replicas.minAcks, faults: faults)
+        .map { trace($0, replicas) }
     }
     // Simulate no failover if the survivors may lack a quorum or an in-sync replica to elect.
     let isReplaced = failed.count == 1 && !(store.waitsForInSyncSet && alone > 0)
-    return Cluster<PrimaryBackup>(
-      replicas, fencing: isReplaced ? PrimaryBackup.Fencing.none : nil, context, faults: faults
-    ).map { trace($0, replicas) }
+    return replicas.primaryBackup(failover: isReplaced ? .unfenced : .none, context, faults: faults)
+      .map { trace($0, replicas) }
   }
 
-  private func trace<P: ReplicatedStore>(_ cluster: Cluster<P>, _ replicas: ReplicaSet)
+  private func trace<P>(_ cluster: ScriptedRun<P>, _ replicas: ReplicaSet)
     -> SimulatedTrace
   {
     var cluster = cluster

@@ -27,10 +27,10 @@ struct ElectionScenario: FailureScenario {
     let late = replicas.places.count - 1
     let others = Array(0..<late)
     let down = 2 * replicas.failover
-    let fencing: PrimaryBackup.Fencing = protections.contains(.cleanElection) ? .seal : .none
+
     guard
-      var cluster = Cluster<PrimaryBackup>(
-        replicas, fencing: fencing, context,
+      var cluster = replicas.primaryBackup(
+        failover: protections.contains(.cleanElection) ? .fenced : .unfenced, context,
         faults: [
           .cut(others, from: [late], for: ScenarioContext.second),
           .crash(others, at: ScenarioContext.second, for: down),

@@ -58,8 +58,8 @@ struct OutageScenario: FailureScenario {
     let failed = places.indices.filter { unit(places[$0]) == lost }
     let left = places.indices.filter { !failed.contains($0) }
     guard
-      var cluster = Cluster<LeaderlessQuorum>(
-        places, quorum: needed, context, faults: [.crash(failed, at: ScenarioContext.second)])
+      var cluster = context.quorums(
+        on: places, write: needed, faults: [.crash(failed, at: ScenarioContext.second)])
     else { return nil }
     cluster.write(1, to: 0, at: 0)
     cluster.write(2, to: left.first ?? 0, at: 2 * ScenarioContext.second)

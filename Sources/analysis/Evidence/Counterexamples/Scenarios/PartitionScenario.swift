@@ -99,11 +99,11 @@ struct PartitionScenario: FailureScenario {
     let isLeased = protections.contains(.oldLeaderStops) && context.kind == .splitBrain
     let isKept = context.fault == .regionPartition && protections.contains(.staysInRegion)
     let isWatched = !isKept && !protections.contains(.manualFailover)
-    let fencing: PrimaryBackup.Fencing = isLeased ? .lease : .none
+
     let manager = seesBoth || !isWatched ? [] : [replicas.places.count]
     guard
-      var cluster = Cluster<PrimaryBackup>(
-        replicas, fencing: isWatched ? fencing : nil, context,
+      var cluster = replicas.primaryBackup(
+        failover: !isWatched ? .none : isLeased ? .leased : .unfenced, context,
         faults: [.cut(near, from: far + manager, for: length)])
     else { return nil }
     // Writes before the failover and writes during a split brain are lost for different reasons and
@@ -135,7 +135,9 @@ struct PartitionScenario: FailureScenario {
 
   /// Summarizes the cluster's run as a trace, which shows `noFailoverReason` if no failover
   /// occurred.
-  private func trace(_ cluster: Cluster<PrimaryBackup>, isLeased: Bool, noFailoverReason: String)
+  private func trace(
+    _ cluster: ScriptedRun<PrimaryBackup>, isLeased: Bool, noFailoverReason: String
+  )
     -> SimulatedTrace
   {
     let (here, there) = (replicas.lane(near), replicas.lane(far))
@@ -236,7 +238,7 @@ struct PartitionScenario: FailureScenario {
   /// run beside the leader are never cut off from it, but they fail with it.
   private func leaderLost(isWatched: Bool) -> SimulatedTrace? {
     let failed = isWatched ? [0] : [0, replicas.places.count]
-    guard var cluster = Cluster<PrimaryBackup>(replicas, context, faults: [.crash(failed, at: 0)])
+    guard var cluster = replicas.primaryBackup(context, faults: [.crash(failed, at: 0)])
     else { return nil }
     cluster.run(until: length)
     let others = Array(replicas.all.dropFirst())

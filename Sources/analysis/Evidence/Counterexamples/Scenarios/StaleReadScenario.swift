@@ -74,8 +74,8 @@ struct StaleReadScenario: FailureScenario {
   func run(with protections: Set<Protection>) -> SimulatedTrace? {
     let late = replicas.places.count - 1
     guard
-      var cluster = Cluster<PrimaryBackup>(
-        replicas, fencing: nil, context, faults: [.cut(Array(0..<late), from: [late], for: behind)])
+      var cluster = replicas.primaryBackup(
+        failover: .none, context, faults: [.cut(Array(0..<late), from: [late], for: behind)])
     else { return nil }
     cluster.write(1, to: 0, at: 0)
     cluster.run(until: behind / 10 * 9)

@@ -1,3 +1,4 @@
+import Knowledge
 import Analysis
 import ArgumentParser
 import Benchmarks
@@ -14,8 +15,8 @@ struct Bench: ParsableCommand {
     commandName: "bench",
     abstract: "Benchmarks the reference algorithms on this machine and on a simulated topology.",
     discussion: """
-      Without arguments, bench prints one screen that compares the options of each decision in a \
-      sample system. --full adds the tables of every algorithm, which takes several minutes.
+      Without arguments, bench prints a table for each design question, which compares its options \
+      on a sample system. --full adds the tables of every algorithm, which takes several minutes.
 
       There are two independent kinds of benchmark. Operation benchmarks measure an algorithm's \
       computation in wall-clock time on this machine, without network or disk I/O. They run in \
@@ -31,7 +32,7 @@ struct Bench: ParsableCommand {
       With --system and no names, bench runs every comparison that applies to that spec, \
       including those in its report. Text \
       adds the CPU time of their algorithms on this machine, and JSON the results under faults. \
-      If none applies, bench runs every protocol on the spec's topology.
+      If none applies, bench says so.
 
       --save writes the results to a file. --baseline compares against saved results and reports \
       changes that exceed the noise.
@@ -102,12 +103,13 @@ struct Bench: ParsableCommand {
     var output = BenchOutput(earlier: try baseline.map { try BenchFile($0) })
     if let save { try Files.checkWritable(save) }
     var printer = BenchPrinter(format: format, earlier: output.earlier)
-    if let spec, selectsAll { output.comparisons = try compare(spec, settings) }
-    if output.comparisons == nil {
+    if let spec, selectsAll {
+      output.comparisons = try compare(spec, settings)
+    } else {
       let plan = try plan(for: spec?.design)
       if format != .json { Terminal.stream(outlivingReader: save != nil) }
-      if selectsAll, spec == nil, format != .json {
-        printer.show([try summary()])
+      if selectsAll, format != .json {
+        showSample(&printer)
         guard full || save != nil || baseline != nil else { return }
       }
       if !chosen.operations.isEmpty {
@@ -166,18 +168,14 @@ struct Bench: ParsableCommand {
       repeatability: Repeatability(measured, on: machine, before: before, after: after))
   }
 
-  /// Runs the benchmark comparisons that apply to a spec; `nil` if there are none.
+  /// Runs the benchmark comparisons that apply to a spec.
   private func compare(_ source: EvidenceSource, _ settings: OperationHarness.Settings)
-    throws(DiagnosticError) -> BenchComparisons?
+    throws(DiagnosticError) -> BenchComparisons
   {
     let saved = try timings.read()
     let writesJSON = format == .json || save != nil
     var report = source.comparisons(
       depth: evidence, withDetails: writesJSON || baseline != nil, all: true)
-    guard !report.comparisons.isEmpty else {
-      Terminal.printError("bench: no comparison applies to this spec; running every protocol\n")
-      return nil
-    }
     let names = report.comparisons.flatMap(\.rows).compactMap(\.work?.benchmark)
     // JSON output must be reproducible, so do not measure CPU times for it. CPU times loaded from a
     // file are still used.
@@ -187,16 +185,19 @@ struct Bench: ParsableCommand {
     return BenchComparisons(report: report, file: file, knowledge: source.analysis.knowledge)
   }
 
-  private func summary() throws -> BenchmarkTable {
-    let line = progress("comparing the options of each decision")
-    defer { line.clear() }
-    let planner = try EvidenceSource.sample(seed: seed).planner(depth: evidence)
-    let topics = ComparisonTopic.allCases
-    let comparisons = topics.enumerated().compactMap { index, topic in
-      line.show(Double(index) / Double(topics.count))
-      return planner.comparison(of: topic)
+  private func showSample(_ printer: inout BenchPrinter) {
+    printer.begin(
+      "Design questions on a sample system",
+      [
+        "The figures are from reference algorithms in virtual time, and ± is the 95% confidence interval. For your own system, add --system FILE."
+      ])
+    for (index, fault) in BenchmarkFault.allCases.enumerated() {
+      let line = ProgressLine("simulating \(fault.rawValue)")
+      line.show(Double(index) / Double(BenchmarkFault.allCases.count))
+      let comparison = Experiment.sample(fault, depth: evidence, seed: seed)
+      line.clear()
+      printer.show(comparison)
     }
-    return DecisionSummary.table(comparisons)
   }
 
   private func plan(for design: Analysis?) throws(DiagnosticError) -> ProtocolBenchmarks.Plan {

@@ -18,7 +18,7 @@ struct BenchComparisons {
   var preamble: [String] {
     [
       "A * marks the recommended option. The figures are from reference algorithms, not products, "
-        + "with seed \(report.seed). Counts are means per fault, and ± is the 95% confidence interval, if that exceeds 5%."
+        + "with seed \(report.seed). The ± is the 95% confidence interval, if that exceeds 5%."
         + (report.machine.map { " CPU times are from \($0)." } ?? "")
     ]
   }
@@ -43,10 +43,14 @@ struct BenchComparisons {
     }
     var values: JSONObject = [:]
     for comparison in items(comparisons) {
-      for row in items(comparison["rows"]) {
+      let rows = items(comparison["rows"])
+      for (index, row) in rows.enumerated() {
+        // A title is wording, which another release may change, unless only it tells two rows apart.
+        let isFirst = !rows[..<index].contains { $0["protocol"] == row["protocol"] }
+        let name = isFirst && row["protocol"]?.text != nil ? row["protocol"] : row["title"]
         for figure in items(row["figures"]) where figure["id"]?.text != "cpu" {
           let path =
-            [comparison["topic"], comparison["subject"], row["title"]].compactMap(\.self)
+            [comparison["topic"], comparison["subject"], name].compactMap(\.self)
             + items(figure["run"]?["faults"]) + [figure["id"] ?? .null]
           values[path.compactMap(\.text).joined(separator: ", ")] = figure["value"]
         }

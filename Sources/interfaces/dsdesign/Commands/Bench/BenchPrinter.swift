@@ -1,3 +1,6 @@
+import ReportModel
+import MarkdownReports
+import Evidence
 import Benchmarks
 import Markup
 import ReportBuilder
@@ -31,16 +34,24 @@ struct BenchPrinter {
 
   mutating func show(_ comparisons: BenchComparisons) {
     let changes = earlier.map(comparisons.differences) ?? []
+    guard !comparisons.report.comparisons.isEmpty else {
+      return remark(["This spec has no decision to benchmark."], under: nil)
+    }
     if format == .markdown {
       let parts = [comparisons.markdown] + changes.map { MarkdownText.inline($0) }
       return begin(BenchComparisons.heading, parts)
     }
     begin(BenchComparisons.heading, comparisons.preamble)
-    for comparison in comparisons.report.comparisons {
-      let replay = comparison.replayCommand(comparisons.file).map { "  $ \($0)\n" }
-      print(comparison.table.text(width: width) + (replay ?? ""))
-    }
+    for comparison in comparisons.report.comparisons { show(comparison, file: comparisons.file) }
     compare(changes)
+  }
+
+  mutating func show(_ comparison: Comparison, file: String = "") {
+    guard format == .text else { return show([comparison.table]) }
+    let timeline = ReportedEvidence.Benchmark(comparison, file: file).timelineText ?? ""
+    let replay = comparison.replayCommand(file).map { "$ \($0)" }
+    let below = timeline.split(separator: "\n").map(String.init) + [replay].compactMap(\.self)
+    print(comparison.table.text(width: width) + below.map { "  \($0)\n" }.joined())
   }
 
   mutating func begin(_ heading: String, _ preamble: [String]) {
