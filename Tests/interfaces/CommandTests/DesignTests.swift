@@ -88,7 +88,9 @@ import Testing
         """
     )
     .output
-    #expect(page.contains("class=\"timeline") && page.contains("class=\"bars"))
+    let bars = try Tool.run("analyze", Self.starter, "--format", "html", "--evidence", "quick")
+      .output
+    #expect(page.contains("class=\"timeline") && bars.contains("class=\"bars"))
     #expect(!page.contains("<summary><h2"))
   }
 }

@@ -49,7 +49,7 @@ extension Experiment {
     let gaps = zip(runs, outages).map { gap(of: $0, domain, once: $1.gap) }
     let columns = [
       Column(
-        "Acknowledged writes lost (at 1,000 a second)", "lost writes", losses,
+        "Acknowledged writes lost (at 1,000 writes/s)", "lost writes", losses,
         frequency: frequency(losses[0].value / Self.thousand, per: "failover", "failovers")),
       Column("Writes resume after", "the outage", gaps),
       latency(of: contenders.map(\.model), from: region, "write"),

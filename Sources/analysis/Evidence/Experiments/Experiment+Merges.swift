@@ -26,7 +26,7 @@ extension Experiment {
     return table(
       .conflicts, sized, title: "\(trial.replicas) replicas update one item\(naming("of"))",
       setup:
-        "\(rate == keyRate ? "The busiest key" : "A contended key") gets \(Comparison.MeasuredValue.rounded(rate)) \(rate == 1 ? "update" : "updates") a second, and replication takes an assumed \(Self.text(delay)).",
+        "\(rate == keyRate ? "The busiest key" : "A contended key") gets \(Comparison.MeasuredValue.rounded(rate)) \(rate == 1 ? "update" : "updates")/s, and replication takes an assumed \(Self.text(delay)).",
       heading: "Conflict resolution",
       columns: [
         Column(
@@ -34,7 +34,7 @@ extension Experiment {
           shares: contenders.map { lostShare($0.model.kind, rate: rate) },
           frequency: frequency ?? "possible whenever two replicas change one item"),
         Column(
-          "lost_in_partition", "Updates lost in a partition", "their loss in a partition",
+          "lost_in_partition", "Lost in a partition", "their loss in a partition",
           shares: results.map { SampleMean(Double($0.lost) / Double(trial.updates)) }),
         Column(
           "Metadata after \(trial.updates) updates", "the metadata",

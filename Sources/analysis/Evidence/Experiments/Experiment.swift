@@ -93,7 +93,7 @@ package struct Experiment: Sendable {
     let amount = Comparison.MeasuredValue.rounded(
       count < 0.75 ? max(2, (1 / count).rounded()) : count.rounded())
     return "at the stated load, about "
-      + (count < 0.75 ? "one in \(amount) \(faults)" : "\(amount) in each \(fault)")
+      + (count < 0.75 ? "one in \(amount) \(faults)" : "\(amount) per \(fault)")
   }
 
   /// The writes per second to the busiest key, if the spec states enough.
