@@ -44,7 +44,10 @@ extension YAMLEdit {
           !line.contains(where: "&*".utf8.contains), isSection || line.count > Self.width,
           let colon = locator.colon(after: pair.key), let text = block(value, indent: indent + 2)
         else { continue }
-        changes.append(Change(range: colon + 1..<Int(value.span.end), text: text))
+        // A comment after the collection stays on the line of its key.
+        let end = locator.comment(after: Int(value.span.end))?.upperBound ?? Int(value.span.end)
+        changes.append(
+          Change(range: colon + 1..<end, text: locator.text(Int(value.span.end)..<end) + text))
       }
     }
     visit(root)
@@ -79,7 +82,7 @@ extension YAMLEdit {
       })
   }
 
-  private mutating func applyLayout(_ changes: [Change]) {
+  mutating func applyLayout(_ changes: [Change]) {
     guard !changes.isEmpty else { return }
     let content = PlainContent(root)
     try? apply(changes, at: []) { PlainContent($0) == content }

@@ -46,9 +46,14 @@ extension YAMLEdit {
     }
 
     func swap(_ one: YAMLNode, _ other: YAMLNode) -> [Change] {
-      [(one, other), (other, one)].map {
-        Change(range: range(of: $0), text: String(decoding: bytes[range(of: $1)], as: UTF8.self))
+      let lines = [one, other].compactMap { item -> Range<Int>? in
+        let own = range(of: item)
+        let dash = skippingBlanks(from: own.lowerBound - column(of: own.lowerBound))
+        return bytes[dash] == UInt8(ascii: "-") && skippingBlanks(from: dash + 1) == own.lowerBound
+          ? withComments(dash..<own.upperBound) : nil
       }
+      let ranges = lines.count == 2 ? lines : [one, other].map(range)
+      return zip(ranges, ranges.reversed()).map { Change(range: $0, text: text($1)) }
     }
 
     private func flow(_ value: YAMLValue) -> String {
@@ -167,7 +172,7 @@ extension YAMLEdit {
     // MARK: Offsets
 
     /// The offset after a pair's value, or after its colon if it has no value.
-    private func end(of pair: YAMLPair) -> Int {
+    func end(of pair: YAMLPair) -> Int {
       let colon = colon(after: pair.key).map { $0 + 1 } ?? Int(pair.key.span.end)
       let value = range(of: pair.value)
       return value.isEmpty ? colon : max(colon, value.upperBound)

@@ -65,13 +65,49 @@ package struct YAMLEdit: Sendable {
     var wanted = current
     wanted.set(path[...], to: value.map { PlainContent($0) })
     guard current != wanted else { return }
+    let locator = locator
+    let change = locator.change(root, path[...], value)
+    let comments = change.map { locator.comments(in: $0.range, of: root) } ?? []
+    if !comments.isEmpty, let value, let old = node(at: path),
+      try setParts(of: old, at: path, to: value)
+    {
+      return
+    }
+    // The comments in a replaced value move above its key.
+    let kept =
+      comments.isEmpty
+      ? nil
+      : change.map {
+        locator.lines(comments.map(locator.text), above: keyStart(at: path) ?? $0.range.lowerBound)
+      }
     let isShareable = changesAliases && value != nil && scalar(at: path) != nil
-    try apply(locator.change(root, path[...], value).map { [$0] }, at: path) {
+    try apply(change.map { [$0] + (kept.map { [$0] } ?? []) }, at: path) {
       PlainContent($0) == wanted || isShareable && $0.node(at: path).map(YAMLValue.init) == value
     }
   }
 
-  /// Swaps two entries of the list at a path.
+  /// Changes a collection entry by entry, so that its comments stay with their entries. Returns
+  /// `false` if the new value is of another kind, or is a list that does not extend the old one.
+  private mutating func setParts(of old: YAMLNode, at path: [String], to value: YAMLValue)
+    throws(EditFailure) -> Bool
+  {
+    if let keys = old.pairs?.compactMap(\.key.scalarText), !value.entries.isEmpty {
+      for key in value.keys + keys.filter({ value[$0] == nil }) {
+        try set(path + [key], to: value[key])
+      }
+    } else if let items = old.items, !items.isEmpty,
+      value.items.starts(with: items.map(YAMLValue.init))
+    {
+      for index in value.items.indices { try set(path + ["\(index)"], to: value.items[index]) }
+    } else {
+      return false
+    }
+    return true
+  }
+
+  private func keyStart(at path: [String]) -> Int? { pair(at: path).map { Int($0.key.span.start) } }
+
+  /// Swaps two entries of the list at a path, with their comments.
   package mutating func swap(_ first: Int, _ second: Int, at path: [String]) throws(EditFailure) {
     guard let one = node(at: path + ["\(first)"]), let other = node(at: path + ["\(second)"])
     else { throw .entangled(path: path) }
@@ -87,7 +123,9 @@ package struct YAMLEdit: Sendable {
     _ changes: [Change]?, at path: [String], if isExpected: (YAMLNode) -> Bool
   ) throws(EditFailure) {
     var bytes = file.bytes
-    for change in (changes ?? []).sorted(by: { $0.range.lowerBound > $1.range.lowerBound }) {
+    for change in (changes ?? []).sorted(by: {
+      ($0.range.lowerBound, $0.range.count) > ($1.range.lowerBound, $1.range.count)
+    }) {
       bytes.replaceSubrange(change.range, with: Array(change.text.utf8))
     }
     let changed = try? YAMLEdit(SourceFile(name: file.name, bytes: bytes))

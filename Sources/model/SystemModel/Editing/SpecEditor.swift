@@ -70,6 +70,57 @@ package struct SpecEditor: Sendable {
     return result
   }
 
+  /// Returns the spec with other keys in place of one key, or `nil` if that cannot be done in place.
+  /// The first of them in the same record takes its position and comments.
+  ///
+  /// - Parameter heirs: The new paths of keys that were inside the old one, for their comments.
+  package func replacing(
+    _ old: [SpecEdit.Component], by edits: [SpecEdit], heirs: [String: [String]]
+  )
+    -> SpecEditor?
+  {
+    let removal = SpecEdit(components: old, change: .remove)
+    let sibling = edits.first {
+      $0.components.count >= old.count && $0.components.starts(with: old.dropLast())
+        && $0.change != .remove
+    }
+    guard let index = document(for: removal.keys), var document = documents[index],
+      let path = try? document.locate(removal)
+    else { return nil }
+    let successor = sibling.flatMap {
+      try? document.locate(
+        SpecEdit(components: Array($0.components[..<old.count]), change: .remove))
+    }
+    let renamed = successor.flatMap { new in
+      new.dropLast() == path.dropLast() && document.node(at: new) == nil
+        ? try? document.replaceEntry(at: path, byEmpty: new[new.count - 1]) : nil
+    }
+    guard let comments = renamed ?? (try? document.takeEntry(at: path)) else {
+      return applying([removal] + edits)
+    }
+    var result = self
+    result.documents[index] = document
+    // The key of an inner comment needs a line of its own.
+    result.setFlowStyle(comments.allSatisfy { $0.innerKey == nil })
+    guard var result = result.applying(edits) else { return nil }
+    result.setFlowStyle(true)
+    for comment in comments {
+      guard
+        let heir = comment.innerKey.flatMap({ heirs[$0] }).map({ SpecEdit($0, to: nil) })
+          ?? sibling ?? edits.last,
+        let index = result.document(for: heir.keys), var document = result.documents[index],
+        let path = try? document.locate(SpecEdit(components: heir.components, change: .remove)),
+        (try? document.put([comment], above: path)) != nil
+      else { return nil }
+      result.documents[index] = document
+    }
+    return result
+  }
+
+  private mutating func setFlowStyle(_ isFlow: Bool) {
+    for index in documents.indices { documents[index]?.writesFlowStyle = isFlow }
+  }
+
   /// Inserts the empty section `key` above the section `other`, so that entries added to the new
   /// section later do not end up at the end of the file.
   package mutating func addSection(_ key: String, above other: String) {
@@ -121,6 +172,16 @@ extension YAMLEdit {
   }
 
   fileprivate mutating func apply(_ edit: SpecEdit) throws(EditFailure) {
+    let path = try locate(edit)
+    switch edit.change {
+    case .set(let value): try set(path, to: value)
+    case .remove: try set(path, to: nil)
+    case .swap(let first, let second): try swap(first, second, at: path)
+    }
+  }
+
+  /// Returns the path of an edit in this text, after expanding the short forms on the way.
+  fileprivate mutating func locate(_ edit: SpecEdit) throws(EditFailure) -> [String] {
     var path: [String] = []
     var syntax = SystemDescription.syntax
     var reader = DescriptionReader(of: file)
@@ -173,11 +234,7 @@ extension YAMLEdit {
         syntax = field.flatMap { record?.fields[$0].syntax } ?? .text
       }
     }
-    switch edit.change {
-    case .set(let value): try set(path, to: value)
-    case .remove: try set(path, to: nil)
-    case .swap(let first, let second): try swap(first, second, at: path)
-    }
+    return path
   }
 
   /// Returns the path from a map to one of its entries. The map may be written as a list.
