@@ -327,7 +327,7 @@
         services: {web: {runs_in: [us, eu]}}
         stores: {db: {product: postgresql, replicas: [us, eu]}, files: {product: s3, role: blob, replicas: [us]}}
         data: {page: {store: db}, picture: {store: files}}
-        operations: {show: {service: web, from: [us, eu], reads: [page, picture], reads_from: nearest, fallback: no pictures}}
+        operations: {show: {service: web, from: [us, eu], reads: [page, picture], reads_from: nearest, fallback: text only}}
       - topology: {regions: {us: {}, eu: {}}, links: [{between: [us, eu], rtt: 80ms, outage: 20m}]}
         services: {web: {runs_in: [us, eu]}}
         stores: {db: {product: postgresql, replicas: [us, eu]}}

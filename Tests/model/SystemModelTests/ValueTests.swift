@@ -4,7 +4,7 @@ import Testing
 /// Scalars are read according to the field's type.
 struct ValueTests {
   @Test(arguments: [
-    ("off", "off"), ("on", "on"), ("true", "true"), ("16", "16"), ("1.10", "1.10"),
+    ("on", "on"), ("true", "true"), ("16", "16"), ("1.10", "1.10"),
     ("\"16\"", "16"),
     ("2024-01-01", "2024-01-01"), ("'~'", "~"), ("\"\"", ""),
   ])
@@ -32,7 +32,7 @@ struct ValueTests {
   }
 
   @Test(arguments: [
-    ("y", "write: true"), ("'no'", "write: false"), ("none", "write: false"),
+    ("y", "write: true"), ("'no'", "write: false"),
     ("'true'", "write it without quotes"),
   ])
   func `other words are rejected as booleans`(written: String, help: String) {

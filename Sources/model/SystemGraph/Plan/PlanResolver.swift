@@ -133,9 +133,7 @@ package struct PlanResolver: Sendable {
       let listed = step.listed
       step.guardKind = Resolved(listed?.guardKind ?? value.guardKind)
       step.update = Resolved(listed?.update ?? value.update)
-      if let key = listed?.idempotencyKey, !["none", "no", "false"].contains(key.value) {
-        step.idempotencyKey = Resolved(key)
-      }
+      step.idempotencyKey = Resolved(listed?.idempotencyKey)
       step.key = (listed?.key ?? value.key)?.value
       step.tolerates =
         listed.flatMap { $0.tolerates.isStated ? $0.tolerates.values : nil }
@@ -203,7 +201,9 @@ package struct PlanResolver: Sendable {
     }
     let isLabeled = value.steps.contains { $0.value.transaction != nil }
     for index in steps.indices {
-      steps[index].transaction = isLabeled ? Resolved(steps[index].listed?.transaction) : shared
+      let listed = steps[index].listed
+      steps[index].transaction =
+        isLabeled || listed?.isOutsideTransactions == true ? Resolved(listed?.transaction) : shared
     }
     // A poll that locks its row selects it in the transaction of its first step.
     if value.polls != nil, steps.count > 1, steps[0].position == nil,

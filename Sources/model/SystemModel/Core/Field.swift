@@ -16,13 +16,14 @@ struct Field<Owner: Sendable>: Sendable {
   init<Storage: FieldStorage>(
     _ key: String, _ path: any WritableKeyPath<Owner, Storage> & Sendable,
     bounds: Bounds = .any, required: Bool = false, whenAbsent: FieldValue? = nil, _ doc: String,
-    affects: [RequirementKind]
+    affects: [RequirementKind], isSafeguard: Bool = false
   ) {
     descriptor = FieldDescriptor(
       key: key, type: Storage.type, syntax: Storage.syntax, doc: doc,
       isRequired: required || Storage.isRequired, default: whenAbsent ?? Storage.whenAbsent,
-      bounds: bounds, isDerived: false, affects: affects)
+      bounds: bounds, isDerived: false, affects: affects, isSafeguard: isSafeguard)
     let decode: FieldAccess<Owner>.Decode = { pair, owner, reader in
+      if isSafeguard, reader.reportNegation(pair.value, syntax: Storage.syntax) { return }
       guard let storage = Storage.read(pair, by: &reader) else { return }
       if bounds != .any, let magnitude = storage.magnitude,
         let demand = bounds.violatedBound(on: magnitude)
@@ -61,7 +62,7 @@ struct Field<Owner: Sendable>: Sendable {
   ) {
     descriptor = FieldDescriptor(
       key: key, type: type, syntax: .text, doc: doc, isRequired: false, default: nil, bounds: .any,
-      isDerived: true, affects: [])
+      isDerived: true, affects: [], isSafeguard: false)
     access = FieldAccess({ _, _, _ in }, value)
   }
 

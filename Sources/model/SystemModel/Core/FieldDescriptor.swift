@@ -18,6 +18,8 @@ package struct FieldDescriptor: Sendable {
   /// The requirements for which this field's value can change the outcome of the analysis. Empty
   /// for a key that only groups other keys.
   package let affects: [RequirementKind]
+  /// Whether the field declares a safeguard, so that `none`, `false`, `no` and `off` state its absence.
+  package let isSafeguard: Bool
 }
 
 /// The allowed range of a field.

@@ -26,19 +26,20 @@ package struct Automation: Record {
       affects: [])
     Field(
       "floor", \.floor,
-      "Whether a limit stops the automation from going below the required capacity.", affects: [])
+      "Whether a limit stops the automation from going below the required capacity.", affects: [],
+      isSafeguard: true)
     Field(
       "checks_current_state", \.checksCurrentState,
       "When the automation checks the current state of its targets.", affects: [])
     Field(
       "kill_switch", \.killSwitch, "Whether an operator can stop the automation immediately.",
-      affects: [])
+      affects: [], isSafeguard: true)
     Field(
       "instances", \.instances, bounds: .atLeast(1),
       "Number of instances of the automation that may act concurrently.", affects: [])
     Field(
       "fencing", \.fencing, "Whether a fencing token stops a stale instance of the automation.",
-      affects: [])
+      affects: [], isSafeguard: true)
   }
 }
 

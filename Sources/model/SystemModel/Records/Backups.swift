@@ -24,20 +24,23 @@ package struct Backups: Record {
     Field("every", \.every, bounds: .positive, "Interval between backups.", affects: [.dataLoss])
     Field(
       "restore_tested", \.restoreTested, "Whether a restore has been tested successfully.",
-      affects: [])
+      affects: [], isSafeguard: true)
     Field(
       "restore_takes", \.restoreTakes, bounds: .positive, "Time needed to restore a backup.",
       affects: [.recoveryTime])
     Field(
       "point_in_time", \.pointInTime, "Whether point-in-time recovery from a log is possible.",
-      affects: [.dataLoss])
+      affects: [.dataLoss], isSafeguard: true)
     Field(
       "isolated", \.isolated,
-      "Whether the backups are isolated from anything that can destroy the store.", affects: [])
+      "Whether the backups are isolated from anything that can destroy the store.", affects: [],
+      isSafeguard: true)
     Field(
       "at", \.at, "Regions or zones where the backups are stored.",
       affects: [.dataLoss, .recoveryTime, .residency])
-    Field("monitored", \.monitored, "Whether a failed backup raises an alert.", affects: [])
+    Field(
+      "monitored", \.monitored, "Whether a failed backup raises an alert.", affects: [],
+      isSafeguard: true)
   }
 
   package static var syntax: Syntax {
@@ -46,7 +49,7 @@ package struct Backups: Record {
 
   package static func read(_ node: YAMLNode, by reader: inout DescriptionReader) -> Backups? {
     var backups: Backups?
-    if ["none", "no", "false"].contains(node.scalarText) {
+    if Negation.isAbsence(node.scalarText) {
       backups = Backups()
       backups?.areTaken = Stated(false, at: node.span, key: reader.keySpan)
       return backups

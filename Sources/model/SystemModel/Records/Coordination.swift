@@ -36,7 +36,7 @@ package struct Coordination: Record {
       affects: [.recoveryTime])
     Field(
       "fencing", \.fencing, "Whether a fencing token stops a holder whose lease has expired.",
-      affects: [.consistency, .invariants])
+      affects: [.consistency, .invariants], isSafeguard: true)
     Field(
       "protects", \.protects, "Stores and services that the holder is allowed to modify.",
       affects: [.consistency])

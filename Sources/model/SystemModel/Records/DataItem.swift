@@ -109,7 +109,7 @@ package struct DataItem: Record {
     Field(
       "tombstones", \.tombstones,
       "Time for which a deleted row leaves a marker that rejects older writes, `forever` or `none`.",
-      affects: [.consistency])
+      affects: [.consistency], isSafeguard: true)
     Field("pruned", \.pruned, "Whether old items are deleted, evicted or archived.", affects: [])
     Field(
       "states", \.states,

@@ -66,7 +66,8 @@ package struct Consumption: Record {
       affects: [.atomicity, .exactlyOnce, .dataLoss])
     Field(
       "dead_letter", \.deadLetter,
-      "Whether events that keep failing are moved to a dead-letter queue.", affects: [])
+      "Whether events that keep failing are moved to a dead-letter queue.", affects: [],
+      isSafeguard: true)
     Field(
       "ordering", \.ordering,
       "Order in which events arrive; for a log, it follows from the `key` and the partitions.",

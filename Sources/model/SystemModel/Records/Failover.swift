@@ -23,7 +23,7 @@ package struct Failover: Record {
     Field(
       "fencing", \.fencing,
       "How the old primary or active instance is stopped from acting after a failover.",
-      affects: [.consistency, .ordering, .onPartition, .dataLoss, .invariants])
+      affects: [.consistency, .ordering, .onPartition, .dataLoss, .invariants], isSafeguard: true)
     Field(
       "cross_region", \.crossRegion, "Whether a failover may move to another region.",
       affects: [.survive, .latency, .availability, .onPartition, .recoveryTime, .tolerateFaults])

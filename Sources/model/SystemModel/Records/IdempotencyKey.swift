@@ -41,6 +41,11 @@ package struct IdempotencyKey: Record {
 }
 
 extension Stated<IdempotencyKey> {
+  /// The `idempotent: false` that a key of `none` stands for.
+  var denial: Stated<Bool>? {
+    Negation.isAbsence(value.name.value) ? Stated<Bool>(false, at: span, key: keySpan) : nil
+  }
+
   /// The name of the key, unless it changes with every attempt.
   fileprivate var stableName: Stated<String>? {
     value.isPerAttempt ? nil : Stated<String>(value.name.value, at: span, key: keySpan)

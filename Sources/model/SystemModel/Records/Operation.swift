@@ -113,20 +113,20 @@ package struct Operation: Record {
     Field(
       "coordinated_by", \.coordinatedBy,
       "How the steps are coordinated so that they succeed or fail together.",
-      affects: [.ordering, .atomicity, .latency])
+      affects: [.ordering, .atomicity, .latency], isSafeguard: true)
     Field(
       "progress", \.progress,
       "Where completed steps are recorded; with `durable`, a restart repeats the last step.",
-      affects: [.atomicity, .exactlyOnce])
+      affects: [.atomicity, .exactlyOnce], isSafeguard: true)
     Field(
       "session_by", \.sessionKind, "Mechanism that ensures that a client reads its own writes.",
-      affects: [.session, .latency, .onPartition])
+      affects: [.session, .latency, .onPartition], isSafeguard: true)
     Field(
       "isolation", \.isolation, "Isolation level that the operation's transaction requests.",
       affects: [.consistency, .session, .invariants])
     Field(
       "guard", \.guardKind, "Concurrency control for a write that depends on an earlier read.",
-      affects: [.consistency, .ordering, .exactlyOnce, .invariants])
+      affects: [.consistency, .ordering, .exactlyOnce, .invariants], isSafeguard: true)
     Field(
       "consumes", \.consumes, "Events that trigger the operation, by name.",
       affects: [
@@ -159,11 +159,11 @@ package struct Operation: Record {
     Field(
       "idempotent", \.idempotent,
       "Whether running the operation twice has the same effect as running it once.",
-      affects: [.exactlyOnce])
+      affects: [.exactlyOnce], isSafeguard: true)
     Field(
       "idempotency_key", \.key,
       "Field, header or other key that distinguishes a duplicate request from a new one.",
-      affects: [.exactlyOnce])
+      affects: [.exactlyOnce], isSafeguard: true)
     Field(
       "commutative", \.commutative,
       "Whether runs of the operation have the same effect in any order.", affects: [.ordering])
@@ -184,18 +184,20 @@ package struct Operation: Record {
     Field(
       "circuit_breaker", \.circuitBreaker,
       "Whether a circuit breaker stops calls to a dependency that keeps failing: true, false, or a description.",
-      affects: [])
+      affects: [], isSafeguard: true)
     Field(
       "fallback", \.fallback,
       "Whether a fallback responds when the operation cannot: true, false, or a description.",
-      affects: [.survive, .latency, .availability, .onPartition, .recoveryTime, .tolerateFaults])
+      affects: [.survive, .latency, .availability, .onPartition, .recoveryTime, .tolerateFaults],
+      isSafeguard: true)
     Field(
       "verified_by", \.verifiedBy,
       "How a Byzantine fault-tolerant store checks a result that one party submits: by the signature of each third party, or by having its replicas compute it again.",
       affects: [])
     Field(
       "load_shedding", \.loadShedding,
-      "Whether load beyond capacity is rejected: true, false, or a description.", affects: [])
+      "Whether load beyond capacity is rejected: true, false, or a description.", affects: [],
+      isSafeguard: true)
     Field(
       "ordering_by", \.orderingBy, "Clock or counter that orders the operation's events.",
       affects: [.ordering])
@@ -239,7 +241,8 @@ package struct Operation: Record {
       affects: [])
     Field(
       "holds", \.holds, "Lock or lease from `coordination` that the operation runs under.",
-      affects: [.consistency, .latency, .onPartition, .recoveryTime, .tolerateFaults, .invariants])
+      affects: [.consistency, .latency, .onPartition, .recoveryTime, .tolerateFaults, .invariants],
+      isSafeguard: true)
     Field(
       "polls", \.polls, "Data item that the operation polls for new or changed rows.",
       affects: [
@@ -279,7 +282,7 @@ package struct Operation: Record {
     Field(
       "call_timeout", \.callTimeout,
       "Time for which the operation waits for the services and stores that it uses, or `none`.",
-      affects: [.availability])
+      affects: [.availability], isSafeguard: true)
     Field(
       "connections", \.connections, bounds: .count(upTo: 1_000_000),
       "Connections from one pool that a request holds at a time; nested transactions imply it.",
@@ -310,12 +313,20 @@ package struct Operation: Record {
       affects: [.atomicity])
   }
 
-  /// Reads the fields. An `idempotency_key` of `false`, `no` or `none` is treated as omitted, and
-  /// the events of the steps are added to `publishes`.
+  /// Reads the fields. The events of the steps are added to `publishes`.
   package static func read(_ node: YAMLNode, by reader: inout DescriptionReader) -> Operation? {
     var operation = readFields(node, by: &reader)
-    if let key = operation?.idempotencyKey?.value, ["false", "no", "none"].contains(key) {
-      operation?.idempotencyKey = nil
+    if Negation.isAbsence(operation?.holds?.value) { operation?.holds = nil }
+    if let denial = operation?.key?.denial {
+      operation?.key = nil
+      // The steps can make the operation safe to repeat without a key of its own.
+      let changing = operation?.steps.values.filter { !$0.writes.isEmpty || $0.calls != nil } ?? []
+      if operation?.idempotent == nil,
+        changing.isEmpty
+          || changing.contains(where: { $0.key == nil && $0.idempotent?.value != true })
+      {
+        operation?.idempotent = denial
+      }
     }
     operation?.includeEventsOfSteps()
     return operation

@@ -60,7 +60,7 @@ package struct Service: Record {
     Field(
       "idempotency_keys", \.idempotencyKeys,
       "Whether the service uses idempotency keys to detect duplicate requests and process them only once.",
-      affects: [.atomicity, .exactlyOnce])
+      affects: [.atomicity, .exactlyOnce], isSafeguard: true)
     Field(
       "legacy", \.legacy, default: false, "Whether the service is due to be replaced.", affects: [])
     Field(
@@ -138,7 +138,7 @@ package struct Service: Record {
     Field(
       "status_lookup", \.statusLookup,
       "Whether a caller can ask the service if an earlier call took effect.",
-      affects: [.atomicity, .dataLoss, .exactlyOnce])
+      affects: [.atomicity, .dataLoss, .exactlyOnce], isSafeguard: true)
     Field<Service>.embedding(\.run)
   }
 

@@ -1,6 +1,8 @@
 // swift-format-ignore-file: AllPublicDeclarationsHaveDocumentation
 // Each property is documented in its `Field` declaration.
 
+import YAMLDocument
+
 /// A step of an operation.
 package struct Step: Record {
   package var name: Stated<String> = .missing("")
@@ -21,6 +23,8 @@ package struct Step: Record {
   package var retriable: Stated<Bool>?
   package var runTime: Stated<StepTime>?
   package var transaction: Stated<String>?
+  /// Whether the spec says `transaction: none`.
+  package var isOutsideTransactions = false
   package var update: Stated<UpdateKind>?
   package var guardKind: Stated<GuardKind>?
   package var key: Stated<IdempotencyKey>?
@@ -56,14 +60,14 @@ package struct Step: Record {
       affects: [.atomicity, .latency, .availability, .exactlyOnce])
     Field(
       "undo", \.undo, "Name of the compensating action that reverts the step.",
-      affects: [.atomicity])
+      affects: [.atomicity], isSafeguard: true)
     Field(
       "undo_reliable", \.undoReliable, "Whether the compensating action always succeeds.",
       affects: [.atomicity])
     Field(
       "idempotent", \.idempotent,
       "Whether running the step twice has the same effect as running it once.",
-      affects: [.exactlyOnce])
+      affects: [.exactlyOnce], isSafeguard: true)
     Field(
       "retriable", \.retriable,
       "Whether the step eventually succeeds if it is retried enough times.", affects: [.atomicity])
@@ -73,7 +77,7 @@ package struct Step: Record {
     Field(
       "transaction", \.transaction,
       "Name of a transaction; steps that give the same name share one transaction.",
-      affects: [.consistency, .atomicity])
+      affects: [.consistency, .atomicity], isSafeguard: true)
     Field(
       "update", \.update,
       "How the step's writes change the stored value; overrides the operation's `update`.",
@@ -81,10 +85,10 @@ package struct Step: Record {
     Field(
       "guard", \.guardKind,
       "Concurrency control for the step's writes; overrides the operation's `guard`.",
-      affects: [.consistency, .exactlyOnce, .invariants])
+      affects: [.consistency, .exactlyOnce, .invariants], isSafeguard: true)
     Field(
       "idempotency_key", \.key, "Key that deduplicates retries of this step.",
-      affects: [.exactlyOnce])
+      affects: [.exactlyOnce], isSafeguard: true)
     Field(
       "on_timeout", \.onTimeout,
       "What the operation does when this step's call times out; `reconcile` queries the callee, and `escalate` waits for a person.",
@@ -128,6 +132,19 @@ package struct Step: Record {
     Field(
       "publishes", \.publishes, "Events that the operation publishes at this step, by name.",
       affects: [.atomicity, .exactlyOnce])
+  }
+
+  /// Reads the fields. An `undo`, a `transaction` or an `idempotency_key` of `none` names nothing.
+  package static func read(_ node: YAMLNode, by reader: inout DescriptionReader) -> Step? {
+    guard var step = readFields(node, by: &reader) else { return nil }
+    if Negation.isAbsence(step.undo?.value) { step.undo = nil }
+    if Negation.isAbsence(step.transaction?.value) {
+      (step.transaction, step.isOutsideTransactions) = (nil, true)
+    }
+    if let denial = step.key?.denial {
+      (step.key, step.idempotent) = (nil, step.idempotent ?? denial)
+    }
+    return step
   }
 }
 

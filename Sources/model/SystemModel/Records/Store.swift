@@ -87,7 +87,7 @@ package struct Store: Record {
       ])
     Field(
       "backups", \.backups, "Backups that protect against the loss of the store itself, or `none`.",
-      affects: [.dataLoss, .recoveryTime, .budget])
+      affects: [.dataLoss, .recoveryTime, .budget], isSafeguard: true)
     Field("latency", \.latency, "Time spent inside the store.", affects: [])
     Field(
       "role", \.roles, default: StoreRoles(all: [.sourceOfTruth]),

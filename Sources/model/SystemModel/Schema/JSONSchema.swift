@@ -110,7 +110,7 @@ extension Syntax {
   fileprivate func schemaObject(within bounds: Bounds) -> JSONObject {
     switch self {
     case .boolean:
-      let words = NotationPattern.anySpelling(of: ["yes", "no", "on", "off"])
+      let words = NotationPattern.anySpelling(of: ["yes", "no", "on", "off", "none"])
       return ["anyOf": [["type": "boolean"], Self.strings(matching: words)]]
     case .integer:
       var most = Limits.count

@@ -132,11 +132,8 @@ extension Safeguard: Statable {
       reader.reportMismatch(node, wanted: "true, false or a string")
       return nil
     }
-    switch text.lowercased() {
-    case "no", "none", "off", "false", "": return .absent
-    case "yes", "on", "true": return .present
-    default: return .described(text)
-    }
+    if text.isEmpty || Negation.isAbsence(text) { return .absent }
+    return ["yes", "on", "true"].contains(text.lowercased()) ? .present : .described(text)
   }
 }
 
@@ -196,7 +193,7 @@ package struct TombstoneLifetime: Statable {
   package var magnitude: Double? { Retention(duration: duration).magnitude }
 
   package static func read(_ node: YAMLNode, by reader: inout DescriptionReader) -> Self? {
-    if node.scalarText == "none" { return Self(duration: .zero) }
+    if Negation.isAbsence(node.scalarText) { return Self(duration: .zero) }
     return reader.read(node, "forever", as: Self(duration: .endless), or: "none") {
       Self(duration: $0)
     }

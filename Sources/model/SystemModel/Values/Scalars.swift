@@ -9,7 +9,8 @@ extension Bool: Statable {
   package static func read(_ node: YAMLNode, by reader: inout DescriptionReader) -> Bool? {
     if let value = node.plainBool { return value }
     if case .scalar(let text, .plain) = node.content,
-      let value = ["yes": true, "on": true, "no": false, "off": false][text.lowercased()]
+      let value = ["yes": true, "on": true, "no": false, "off": false, "none": false][
+        text.lowercased()]
     {
       return value
     }
