@@ -60,12 +60,31 @@ import Testing
   }
 
   @Test func `the choice has one proposed record until it changes`() throws {
-    for specs in ["outbox.yaml cdc.yaml", "outbox.yaml cdc.yaml dual-write.yaml", "outbox.yaml"] {
+    for specs in [
+      "outbox.yaml cdc.yaml", "./outbox.yaml \(folder.url.path)/cdc.yaml",
+      "outbox.yaml cdc.yaml dual-write.yaml", "outbox.yaml",
+    ] {
       #expect(try review("\(specs) --adr-dir adr --evidence none").code == 0)
       #expect(try statuses() == [#"status: "proposed""#])
     }
     _ = try review("cdc.yaml outbox.yaml --adr-dir adr --evidence none")
     #expect(try statuses().map { $0.contains("superseded by") } == [true, false])
+  }
+
+  @Test(arguments: ["\r\n", "\r"])
+  func `a record keeps its line endings, and is not proposed again`(ending: String) throws {
+    let records = folder.url.appending(path: "adr")
+    _ = try review("outbox.yaml cdc.yaml --adr-dir adr --evidence none")
+    let record = try FileManager.default.contentsOfDirectory(
+      at: records, includingPropertiesForKeys: nil)[0]
+    try String(contentsOf: record, encoding: .utf8).replacing("\n", with: ending)
+      .write(to: record, atomically: true, encoding: .utf8)
+    let outcome = try review("outbox.yaml cdc.yaml dual-write.yaml --adr-dir adr --evidence none")
+    #expect(outcome.errors.contains("0 new records, 1 changed"))
+    #expect(
+      Set(try String(contentsOf: record, encoding: .utf8).filter(\.isNewline)) == [
+        Character(ending)
+      ])
   }
 
   @Test func `a default that nobody chose gets no record`() throws {

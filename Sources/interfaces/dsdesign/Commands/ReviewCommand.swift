@@ -167,9 +167,12 @@ struct ReviewCommand: ParsableCommand {
     try Files.makeFolder(folder)
     var files: [(name: String, text: String)] = []
     var plain: Set<String> = []
+    var endings: [String: String] = [:]
     for name in try Files.names(in: folder) where name.hasSuffix(".md") {
       let file = try Files.inspect("\(folder)/\(name)", forUpdate: true)
-      let text = String(decoding: file.bytes, as: UTF8.self)
+      let saved = String(decoding: file.bytes, as: UTF8.self)
+      let text = saved.replacing("\r\n", with: "\n").replacing("\r", with: "\n")
+      endings[name] = saved.first(where: \.isNewline).map(String.init)
       let converted = PlainRecord.withFrontMatter(text)
       if converted != nil { plain.insert(name) }
       files.append((name, converted ?? text))
@@ -177,7 +180,8 @@ struct ReviewCommand: ParsableCommand {
     let changes = RecordFolder(result, files: files).changes()
     for change in changes {
       let isPlain = change.isNew ? adrStyle == .plain : plain.contains(change.name)
-      let text = isPlain ? PlainRecord.text(of: change.text) : change.text
+      let text = (isPlain ? PlainRecord.text(of: change.text) : change.text)
+        .replacing("\n", with: endings[change.name] ?? "\n")
       let path = "\(folder)/\(change.name)"
       if change.replacesBody {
         try EditableFiles.write(text, to: path)

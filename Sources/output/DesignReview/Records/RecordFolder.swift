@@ -96,9 +96,10 @@ package struct RecordFolder {
   private mutating func cover(_ compared: ReportedOptions) {
     let (files, body) = (compared.options.map(\.file), RecordText.text(of: compared, in: result))
     let earlier = records.firstIndex {
-      $0.isActive && $0.topic == Self.optionsTopic && $0.subjects.count(where: files.contains) > 1
+      $0.isActive && $0.topic == Self.optionsTopic
+        && $0.subjects.count { Self.file($0, among: files) != nil } > 1
     }
-    if let earlier, records[earlier].subjects[0] == files[0] {
+    if let earlier, Self.file(records[earlier].subjects[0], among: files) == files[0] {
       if records[earlier].isProposed {
         records[earlier].body = body
         records[earlier].subjects = files
@@ -108,6 +109,19 @@ package struct RecordFolder {
     let choice = MarkdownText.plain(compared.options[0].name)
     propose(topic: Self.optionsTopic, choice: choice, subjects: files, body: body)
     if let earlier { records[earlier].status = "superseded by \(records[records.count - 1].name)" }
+  }
+
+  /// The one of `files` that a recorded path names. Either path may have been written from another
+  /// folder, so one need only be the end of the other.
+  private static func file(_ recorded: String, among files: [String]) -> String? {
+    func names(_ path: String) -> [Substring] {
+      path.split(separator: "/").reduce(into: []) { names, name in
+        if name == ".." { _ = names.popLast() } else if name != "." { names.append(name) }
+      }
+    }
+    let wanted = names(recorded)
+    return files.first { names($0) == wanted }
+      ?? files.first { zip(names($0).reversed(), wanted.reversed()).allSatisfy(==) }
   }
 
   /// Adds a record. Only the team can change its status to accepted.
