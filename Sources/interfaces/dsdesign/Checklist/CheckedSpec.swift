@@ -65,7 +65,9 @@ struct CheckedSpec {
   func revision(with edits: [SpecEdit]) throws(DiagnosticError) -> Revision {
     let editor = SpecEditor(result.analysis.facts.file)
     guard let edited = editor.applying(edits)?.files else {
-      throw DiagnosticError("this line cannot be added without altering other content")
+      throw DiagnosticError(
+        "the change would alter other content, such as a shared map",
+        help: "add it by hand: \(edits.map(\.text).joined(separator: "; "))")
     }
     let after = try session.analyze(edited, options: result.analysis.options)
     func open(_ result: AnalysisResult) -> [Finding] {

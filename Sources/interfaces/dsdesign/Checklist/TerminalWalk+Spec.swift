@@ -45,23 +45,29 @@ extension TerminalWalk {
       }
     }
     if answer == .no, !declaration.alternative.isEmpty {
-      return try? session.spec.revision(with: declaration.alternative)
+      return revision(with: declaration.alternative)
     }
     if answer == .no, let denial = declaration.denial {
-      return (try? session.spec.revision(with: edits(denial))).flatMap {
-        $0.confirmed.isEmpty ? nil : $0
-      }
+      return revision(with: edits(denial)).flatMap { $0.confirmed.isEmpty ? nil : $0 }
     }
     guard answer == .yes else { return nil }
     guard let example = declaration.example else {
-      return try? session.spec.revision(with: declaration.keys)
+      return revision(with: declaration.keys)
     }
     session.screen.showMessage(
       "The spec can record this as \(declaration.keys[0].path), such as \(example).")
     while let value = ask("value (Enter to skip): ", after: answer) {
-      do { return try session.spec.revision(with: edits(value)) } catch { report(error) }
+      if let revision = revision(with: edits(value)) { return revision }
     }
     return nil
+  }
+
+  /// The spec with these edits. If they cannot be made, says why.
+  private mutating func revision(with edits: [SpecEdit]) -> CheckedSpec.Revision? {
+    do { return try session.spec.revision(with: edits) } catch {
+      report(error)
+      return nil
+    }
   }
 
   /// Shows a revision, and returns whether the user wants it written. Enter alone decides nothing,
