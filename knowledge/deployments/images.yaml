@@ -210,6 +210,13 @@ mappings:
       - files:
           compose.yaml: |
             services:
+              redis: {image: "redis:7"}
+              worker: {image: shop, volumes: ["./shop.yml:/shop.yml"]}
+          shop.yml: "redis: {address: redis:6379}"
+        finds: [unflushed-writes]
+      - files:
+          compose.yaml: |
+            services:
               queue: {image: "redis:7", command: redis-server /etc/redis.conf, volumes: ["data:/data", "./missing.conf:/etc/redis.conf"]}
         not: [unflushed-writes, unbounded-host-memory]
       - files:

@@ -3,7 +3,7 @@
 shared:
   # A mapping defines `settings` and `keeps_data`. Without evidence of another use, Redis is a cache.
   queue_words: "'(?i)queue|broker|celery|sidekiq|resque|bull|job|task|(^|[_-])rq([_-]|$)'"
-  redis_users: (clients + find('container', 'depends_on', hosts)).filter(c, known(c))
+  redis_users: (clients + find('container', 'depends_on', hosts) + find('container', 'configured_hosts', hosts)).filter(c, known(c))
   redis_variables: flatten(redis_users.map(c, c.uses.filter(u, u.host in hosts).map(u, u.variable))).filter(v, known(v))
   runs_jobs: >-
     redis_users.exists(c, c.command_line.matches('(?i)sidekiq|celery|resque|rqworker|rq worker|dramatiq|horizon|queue:work')

@@ -25,6 +25,7 @@ enum Container {
       "command_line": .of(line, at: command.first?.span),
       "options": options, "uses": .of(uses), "replica_of": primary.map { .of($0) } ?? .null,
       "connects_to": .of(uses.map { $0["host"] } + mentioned.map { .of($0) }),
+      "configured_hosts": .of(hosts(inFilesOf: own["mounts"]).map { .of($0) }),
     ])
     return .merging((shared.entries ?? []) + (own.entries ?? []))
   }
@@ -80,6 +81,18 @@ enum Container {
       if let user = rest.lastIndex(of: "@") { rest = rest[user...].dropFirst() }
       let host = rest.prefix { $0.isLetter || $0.isNumber || $0 == "-" || $0 == "_" }
       return host.isEmpty ? nil : String(host)
+    }
+  }
+
+  /// The first label of each URL or `HOST:PORT` in a container's configuration files.
+  private static func hosts(inFilesOf mounts: Attribute) -> [String] {
+    let texts = mounts.elements.flatMap { $0["files"].elements }.compactMap { $0["text"].text }
+    return texts.flatMap { text in
+      text.utf8.split { $0 <= 0x20 || "\"'=,".utf8.contains($0) }.filter { word in
+        zip(word, word.dropFirst()).contains {
+          $0 == UInt8(ascii: ":") && (0x2F...0x39).contains($1)
+        }
+      }.flatMap { hosts(in: .of(String(decoding: $0, as: UTF8.self)), named: "HOST") }
     }
   }
 
