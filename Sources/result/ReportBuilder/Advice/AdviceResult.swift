@@ -74,9 +74,14 @@ struct AdviceResult: Sendable {
     sections.blueprintSteps = blueprints?.steps ?? []
     sections.blueprintTradeOffs = blueprints?.tradeOffs ?? []
     let command = MarkdownText.code("dsdesign design \(builder.report.fileArguments)")
-    let writing =
+    var writing =
       TargetDesign.canBeWritten(for: spec) && !spec.description.describesNothing
       ? ["\(command) writes this design as a spec, which `dsdesign analyze` then checks."] : []
+    if spec.facts.file.bytes.count > TargetDesign.sizeLimit {
+      writing = [
+        "The spec exceeds the limit of \(TargetDesign.sizeLimit / 1000) kB up to which this design is written as a spec and checked."
+      ]
+    }
     let examples = [gaps.instruction, blueprints?.examples].compactMap(\.self)
     sections.nextSteps = examples + (blueprints?.questions ?? []) + sections.nextSteps + writing
     if builder.isFull {
