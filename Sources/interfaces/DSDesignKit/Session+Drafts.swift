@@ -24,6 +24,12 @@ extension Session {
       root, name: String(stem ?? "system"), knowledge: knowledge, uses: .expanding(blueprints))
   }
 
+  /// The first questions for a user who has no draft.
+  package func opening(name: String) throws(DiagnosticError) -> OpeningQuestions {
+    OpeningQuestions(
+      name: name, knowledge: try knowledge(products: []), uses: .expanding(blueprints))
+  }
+
   /// Reads a spec with errors again, with its other spellings as the standard ones. If it is a draft,
   /// one summary replaces the errors.
   func readAsWritten(_ file: SourceFile, with problems: [Diagnostic]) -> SpecReading? {
@@ -31,8 +37,11 @@ extension Session {
     guard !errors.isEmpty, let knowledge = try? knowledge(products: []) else { return nil }
     let hasVersion =
       !file.parts.isEmpty || YAMLComposer.compose(file).root?[anyCase: "dsdesign"] != nil
-    let spelling =
-      hasVersion || errors.count < 3 ? StandardSpelling(file, knowledge: knowledge) : nil
+    let spelling: StandardSpelling?
+    do {
+      spelling =
+        hasVersion || errors.count < 3 ? try StandardSpelling(file, knowledge: knowledge) : nil
+    } catch { return (nil, file, error.diagnostics) }
     let reading = spelling.map(read)
     // Treat the file as a draft only if it has many errors, and not for a few typos or wrong keys.
     let unknown = (reading?.problems ?? problems).count { $0.strayKey != nil }

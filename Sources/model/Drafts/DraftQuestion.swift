@@ -15,9 +15,10 @@ struct DraftFact {
 
   var value: YAMLValue { YAMLValue(node) }
 
-  /// The fact as the user wrote it.
+  /// The fact as the user wrote it, without its secrets.
   var text: String {
-    let value = node.scalarText ?? YAMLText.flow(value)
+    let masked = Secrets.masking(value, under: keys)
+    let value = masked.text ?? YAMLText.flow(masked)
     let line = value.split(whereSeparator: \.isWhitespace).joined(separator: " ")
     let section = isRequirement && keys.first != "requirements" ? "requirements" : nil
     return ([owner, section].compactMap(\.self) + keys).joined(separator: ".") + ": " + line
@@ -74,6 +75,8 @@ package struct DraftQuestion {
   var isSettled = false
   /// The meanings to choose from, if the answer is one of their numbers.
   var options: [[DraftEdit]] = []
+  /// What to tell a user whose answer is not valid.
+  var form = "it is none of the possible answers"
   /// Converts an answer to spec edits. Returns `nil` for an invalid answer, and an empty array if
   /// the user chooses to omit `facts`.
   let edits: (String) -> [DraftEdit]?

@@ -21,6 +21,14 @@ extension DraftReader {
           return leftovers.append(fact)
         }
         for item in items { keep(item, in: cache, from: fact) }
+        // Beside a cache, an item's `ttl` may be that of its copies. A spec's own checks report that.
+        if let (ttl, edit) = carried.first(where: {
+          $0.fact.keys == ["ttl"] && $0.edit.path.starts(with: path)
+        }), !isSpec {
+          remove(edit.path, for: ttl)
+          _ = offer(
+            [[DraftEdit(["stores", cache, "cache", "ttl"], edit.value)], [edit]], for: ttl, nil)
+        }
         for var detail in details {
           detail.keys = detail.keys.suffix(1)
           read(detail, in: Scope("cache-policy"), under: ["stores", cache, "cache"])

@@ -54,40 +54,49 @@ extension DraftReader {
     let items =
       use.items.isEmpty
       ? [Self.item(named: words, among: known) ?? fresh ?? known.first ?? "records"] : use.items
-    let verbs = [
-      "read": "reads", "write": "writes", "read-write": "updates", "delete": "deletes",
-      "append": "appends", "increment": "increments",
-    ]
-    let predicate =
-      ["read-write": "read and write", "append": "append to"][use.kind ?? ""] ?? use.kind
+    // An operation that already writes has named what it writes.
+    let action = OperationAnswer.verb(
+      for: use.isInferred && use.kind != nil && !use.items.isEmpty ? "read" : likely)
+    let named =
+      use.clauses.isEmpty || !use.items.isEmpty
+      ? ["\(action) \(items.joined(separator: ", "))"] : []
+    let quoted = use.clauses.isEmpty ? "" : "The draft has \(use.facts.quoted). "
     return DraftQuestion(
-      text: predicate.map { "Which data does `\(name)` \($0)?" }
-        ?? "What does `\(name)` do to which data? It reads, writes, updates (both) or deletes.",
-      suggestion: (use.kind == nil ? "\(verbs[likely] ?? "") " : "")
-        + items.joined(separator: ", "),
-      facts: use.facts
-    ) { [dataKeys] answer in
-      // A verb applies to the names after it, as in `reads a, b; writes c`.
-      var (kind, named) = (likely, [(kind: String, item: String)]())
-      for word in answer.listed.flatMap({ $0.split(separator: " ") }).map(String.init)
-      where word != "and" {
-        if let verb = verbs.first(where: { $0.value == word.lowercased() }) {
-          kind = verb.key
-        } else {
-          named.append((kind, word))
-        }
-      }
-      guard !named.isEmpty else { return nil }
-      let accesses = named.flatMap { Self.accesses($0.kind, of: [$0.item], by: name) }
-      let merged = accesses.groups(by: \.path).map { edits -> DraftEdit in
-        let isList = edits.allSatisfy(\.value.keys.isEmpty)
-        let entries = edits.flatMap { $0.value.entries + $0.value.names.map { .init($0, [:]) } }
-        return DraftEdit(edits[0].path, isList ? .texts(unique(entries.map(\.key))) : .map(entries))
-      }
-      return merged
-        + unique(named.map(\.item)).filter { !known.contains($0) }.map {
-          DraftEdit(["data", $0], dataKeys, isDeclaration: true)
-        }
+      text: "\(quoted)What does `\(name)` do? It reads, writes, updates (both) or deletes data, "
+        + "publishes or consumes an event, or calls a third party.",
+      suggestion: unique(use.clauses + named).joined(separator: "; "), facts: use.facts,
+      form:
+        "give a verb and a one-word name for each, as in 'updates stock; writes order-lines; calls cards'"
+    ) { [dataKeys, broker = stores(.broker).only] answer in
+      OperationAnswer(answer, verb: action, names: known + items)?
+        .edits(for: name, in: spec, itemKeys: dataKeys, broker: broker)
+    }
+  }
+
+  /// Asks whether a broker that nothing reads feeds one to which nothing publishes.
+  func feedQuestion(in spec: YAMLValue) -> DraftQuestion? {
+    let operations = spec["operations"]?.entries ?? []
+    let published = operations.flatMap { $0.value["publishes"]?.entries ?? [] }
+    let consumed = operations.flatMap { operation in
+      (operation.value["consumes"]?.entries ?? []).map { (operation: operation, event: $0) }
+    }
+    guard
+      let sent = published.first(where: { sent in !consumed.contains { $0.event.key == sent.key } }
+      ),
+      let (consumer, received) = consumed.first(where: {
+        !published.map(\.key).contains($0.event.key)
+      }),
+      let topic = sent.value["to"]?.text, let queue = received.value["from"]?.text, topic != queue
+    else { return nil }
+    return DraftQuestion(
+      text:
+        "Nothing consumes from `\(topic)`, and nothing publishes to `\(queue)`. Does `\(topic)` feed `\(queue)` (yes or no)?",
+      suggestion: "yes"
+    ) { answer in
+      var events = consumer.value["consumes"] ?? [:]
+      events[sent.key] = events.take(received.key)
+      return ["y": [DraftEdit(["operations", consumer.key, "consumes"], events)], "n": []][
+        answer.prefix(1).lowercased()]
     }
   }
 

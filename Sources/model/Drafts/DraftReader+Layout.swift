@@ -21,12 +21,11 @@ extension DraftReader {
       {
         return note(part, fact.value)
       }
-      let modes = ([text ?? ""] + DraftVocabulary.words(in: text ?? "")).compactMap { word in
-        meaning.value(for: word)
-          ?? (YAMLValue.text(word).isValid(at: ["stores", "", "replication"])
-            ? .text(word.lowercased()) : nil)
-      }
-      guard let mode = modes.first else { return false }
+      guard let text,
+        let mode = meaning.value(for: text)
+          ?? (fact.value.isValid(at: ["stores", "", "replication"])
+            ? .text(text.lowercased()) : nil)
+      else { return false }
       if mode == "note" { descriptive.append(fact) }
       return mode == "note" || note(part, mode)
     case "read", "write": return text != nil && note(part, fact.value)

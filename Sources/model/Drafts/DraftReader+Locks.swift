@@ -57,32 +57,33 @@ extension DraftReader {
     set(lock + ["store"], to: .text(name), from: fact)
   }
 
-  /// Reads the requirement that only one process acts at a time.
-  func requireOneLeader(_ fact: DraftFact) {
-    let name = spec["coordination"]?.keys.first
-    let purpose = name.flatMap { spec["coordination", $0, "purpose"] } ?? "leader-election"
-    let edit = DraftEdit(["coordination", name ?? "leader", "purpose"], purpose)
-    set(edit.path, to: edit.value, from: fact)
-    remark(fact, as: [edit])
-    if name == nil { askForHolders(of: "leader", fact) }
+  /// Asks about a statement that only one process acts at a time.
+  func askForLeader(_ fact: DraftFact) {
+    askForHolders(of: spec["coordination"]?.keys.first ?? "leader", fact, isProse: true)
   }
 
-  private func askForHolders(of lock: String, _ fact: DraftFact) {
+  private func askForHolders(of lock: String, _ fact: DraftFact, isProse: Bool = false) {
     questions.append { spec in
       let operations = spec["operations"]?.entries ?? []
-      guard !operations.contains(where: { $0.value["holds"] == .text(lock) }) else { return nil }
-      let names = operations.filter { $0.value["holds"] == nil }.map(\.key)
+      guard isProse || !operations.contains(where: { $0.value["holds"] == .text(lock) }) else {
+        return nil
+      }
+      let election = DraftEdit(
+        ["coordination", lock], ["purpose": "leader-election"], isDeclaration: true)
+      let names = operations.filter { $0.value["holds"] ?? .text(lock) == .text(lock) }.map(\.key)
       let writers = names.filter { spec["operations", $0, "writes"] != nil }
       return DraftQuestion(
-        text: "The draft has \([fact].quoted). Which operations run only on its holder?",
+        text:
+          "The draft has \([fact].quoted). Which operations run only on the holder of `\(lock)`?",
         suggestion: writers.isEmpty ? DraftQuestion.nothing : writers.joined(separator: ", "),
         facts: [fact],
-        isSettled: writers.count == 1 && names.count == 1
+        isSettled: !isProse && writers.count == 1 && names.count == 1
       ) { answer in
         answer == DraftQuestion.nothing
           ? []
           : answer.listed.allSatisfy(names.contains)
-            ? answer.listed.map { DraftEdit(["operations", $0, "holds"], .text(lock)) } : nil
+            ? answer.listed.map { DraftEdit(["operations", $0, "holds"], .text(lock)) }
+              + (spec[at: election.path] == nil ? [election] : []) : nil
       }
     }
   }

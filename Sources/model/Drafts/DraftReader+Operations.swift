@@ -9,6 +9,10 @@ extension DraftReader {
   struct DataUse {
     /// `read`, `write`, `read-write`, or a kind of update such as `append`.
     var kind: String?
+    /// Whether the kind only follows from `reads` and `writes`, and so says nothing of other names.
+    var isInferred = false
+    /// What its steps in prose appear to say, such as `writes orders`.
+    var clauses: [String] = []
     var targets: [Target] = []
     /// The items and stores that it names, if a question must say what it does to which data.
     var items: [String] = []
@@ -16,7 +20,7 @@ extension DraftReader {
     var facts: [DraftFact] = []
 
     var side: String? { kind.map { $0 == "read" ? "reads" : "writes" } }
-    var isOpen: Bool { !items.isEmpty || !stores.isEmpty }
+    var isOpen: Bool { !items.isEmpty || !stores.isEmpty || !clauses.isEmpty }
   }
 
   /// A name in an operation, which can be an item, a store, a replica, a queue or a service.
@@ -58,17 +62,18 @@ extension DraftReader {
           }
         }
       }
-      let found = uses[name]?.kind ?? self.kind(of: name)
-      uses[name]?.kind = found
+      if uses[name]?.kind == nil { inferKind(of: name) }
     }
   }
 
-  /// Whether an operation reads or writes, by the keys that it has so far.
-  func kind(of name: String) -> String? {
+  /// Notes whether an operation reads or writes, by the keys that it has so far.
+  func inferKind(of name: String) {
     let keys =
       (spec["operations", name]?.keys ?? []) + (uses[name]?.targets.compactMap(\.key) ?? [])
-    return keys.contains("writes") || keys.contains("publishes")
+    uses[name, default: DataUse()].kind =
+      keys.contains("writes") || keys.contains("publishes")
       ? "write" : keys.contains("reads") ? "read" : nil
+    uses[name]?.isInferred = true
   }
 
   /// Reads a key of the operation `name`. Returns `false` if the value is invalid for the key.
@@ -142,6 +147,7 @@ extension DraftReader {
         return false
       }
       if isSpec { descriptive.append(fact) }
+      uses[name]?.isInferred = false
       uses[name]?.kind = kind
       uses[name]?.facts.append(fact)
     } else if meaning.handler == "method" {
@@ -202,7 +208,7 @@ extension DraftReader {
     return true
   }
 
-  /// Reads steps in prose, such as "orders publishes to the queue". Steps in the format's own form are kept.
+  /// Keeps steps in the format's own form. Steps in prose become the suggestion of a question.
   private func readSteps(_ fact: DraftFact, of name: String) -> Bool {
     if fact.keys == ["steps"], fact.items.contains(where: { $0.node.pairs != nil }),
       carry(fact, to: ["operations", name, "steps"])
@@ -221,26 +227,25 @@ extension DraftReader {
         leftovers.append(step)
         continue
       }
-      let objects = words[(verb + 1)...].filter {
-        !vocabulary.isListed($0, in: "plain") && !["into", "from"].contains($0)
-      }
+      let objects = words[(verb + 1)...].filter { !vocabulary.isListed($0, in: "articles") }
       let known = objects.filter {
         spec["services", $0] != nil && key == "calls" || spec["data", $0] != nil
-          || store(named: $0) != nil
       }
-      let isEvent = ["publishes", "consumes"].contains(key)
-      let names =
-        !known.isEmpty
-        ? known : isEvent ? [objects.joined(separator: "-")] : objects.only.map { [$0] } ?? []
-      if names.isEmpty || names == [""] { leftovers.append(step) }
-      uses[name]?.targets += names.filter { !$0.isEmpty }.map {
-        Target(name: $0, key: key, mayBeService: key == "calls", fact: step)
+      let store = objects.lazy.compactMap(store(named:)).first
+      var object = known.first ?? objects.only
+      if let store, known.isEmpty {
+        object =
+          stores(.broker).contains(store) ? "\(store)-message" : itemName(of: store) ?? "records"
       }
-      if spec["operations", name, "service"] == nil,
-        let service = words[..<verb].first(where: { spec["services", $0] != nil })
-      {
-        set(["operations", name, "service"], to: .text(service), from: step)
+      guard let object else {
+        leftovers.append(step)
+        continue
       }
+      let isEvent = known.isEmpty && store.map(stores(.broker).contains) == true
+      let action = !isEvent ? key : ["reads", "consumes"].contains(key) ? "consumes" : "publishes"
+      uses[name]?.clauses.append("\(action) \(object)")
+      uses[name]?.stores += [store].compactMap(\.self)
+      uses[name]?.facts.append(step)
     }
     return true
   }

@@ -58,7 +58,7 @@ extension DraftReader {
     case "clients" where fact.items.allSatisfy({ $0.node.scalarText != nil }):
       places.clients.append(fact)
     case "links", "round-trip":
-      return readLinks(fact, unit: term.unit, isRoundTrip: handler != "links")
+      return readLinks(fact, term, isRoundTrip: handler != "links")
     default: return false
     }
     return true
@@ -83,6 +83,10 @@ extension DraftReader {
         || name == "count", body.node.pairs == nil, !body.node.isNull
       {
         name == "count" ? readRegions(body) : read(body, in: .topology, under: ["topology"])
+        continue
+      }
+      guard !["none", "no", "false"].contains(body.node.scalarText) else {
+        leftovers.append(body)
         continue
       }
       addRegion(name, from: fact)
@@ -111,12 +115,12 @@ extension DraftReader {
     return true
   }
 
-  private func readLinks(_ fact: DraftFact, unit: String?, isRoundTrip: Bool) -> Bool {
-    if let time = Self.time(fact.value, unit) {
+  private func readLinks(_ fact: DraftFact, _ outer: Term, isRoundTrip: Bool) -> Bool {
+    if let time = Self.time(fact.value, outer) {
       places.links.append(([], time, isRoundTrip, fact))
       return true
     }
-    if fact.node.pairs != nil { return readPairs(fact, unit: unit, isRoundTrip: isRoundTrip) }
+    if fact.node.pairs != nil { return readPairs(fact, outer, isRoundTrip: isRoundTrip) }
     guard let items = fact.node.items else { return false }
     for node in items {
       var (link, own) = (YAMLValue(node), fact)
@@ -128,7 +132,7 @@ extension DraftReader {
         entry -> (key: String, time: String, isRoundTrip: Bool)? in
         guard let (meaning, term) = self.vocabulary.meanings(of: [entry.key], in: .topology).first,
           ["links", "round-trip"].contains(meaning.handler),
-          let time = Self.time(entry.value, term.unit ?? unit)
+          let time = Self.time(entry.value, term.unit == nil ? outer : term)
         else { return nil }
         return (entry.key, time, isRoundTrip || meaning.handler == "round-trip")
       }.first
@@ -141,7 +145,7 @@ extension DraftReader {
   }
 
   /// Reads times whose keys name two regions, as in `{us-eu: 90}`.
-  private func readPairs(_ fact: DraftFact, unit: String?, isRoundTrip: Bool) -> Bool {
+  private func readPairs(_ fact: DraftFact, _ term: Term, isRoundTrip: Bool) -> Bool {
     let links = fact.children.compactMap { child -> ([String], String, Bool, DraftFact)? in
       let key = child.keys[child.keys.count - 1]
       let ends = regions.filter(key.hasPrefix).lazy.compactMap { first in
@@ -150,7 +154,7 @@ extension DraftReader {
         }.map { [first, $0] }
       }.first
       return ends.flatMap { ends in
-        Self.time(child.value, unit).map { (ends, $0, isRoundTrip, child) }
+        Self.time(child.value, term).map { (ends, $0, isRoundTrip, child) }
       }
     }
     guard links.count == fact.children.count else { return false }
@@ -158,9 +162,9 @@ extension DraftReader {
     return true
   }
 
-  private static func time(_ value: YAMLValue?, _ unit: String?) -> String? {
-    value?.text.flatMap { text in
-      spellings(of: text, unit: unit).first { Duration(written: $0).map { $0 > .zero } == true }
+  private static func time(_ value: YAMLValue?, _ term: Term) -> String? {
+    value?.text.flatMap { quantity(in: $0, term) }.flatMap {
+      Duration(written: $0) ?? .zero > .zero ? $0 : nil
     }
   }
 

@@ -3,7 +3,7 @@ import SystemModel
 import TextFormatting
 import YAMLDocument
 
-/// Requirements in prose, such as "99.95% uptime".
+/// Requirements in prose, such as "99.95% uptime". Each becomes a question, and none is read silently.
 extension DraftReader {
   /// The length in bytes above which a text is not searched for a requirement.
   private static let longestStatement = 400
@@ -12,7 +12,7 @@ extension DraftReader {
     for fact in statements {
       if let kind = invariant(in: fact) {
         askForItem(withInvariant: kind, fact)
-      } else if !readProse(fact) {
+      } else if clauses(of: fact).map({ ask(about: $0, of: fact) }).contains(false) {
         leftovers.append(fact)
       }
     }
@@ -21,71 +21,55 @@ extension DraftReader {
 
   /// Whether a value has one of the phrases.
   func isProse(_ fact: DraftFact) -> Bool {
-    let text = fact.node.scalarText?.lowercased() ?? ""
-    return text.utf8.count <= Self.longestStatement
-      && phrases.contains { $0.edits(for: text) != nil }
+    clauses(of: fact).contains { clause in phrases.contains { $0.edits(for: clause) != nil } }
   }
 
-  /// Reads each clause of a statement. Returns whether all of them were understood.
-  private func readProse(_ fact: DraftFact) -> Bool {
-    guard let text = fact.node.scalarText, text.utf8.count <= Self.longestStatement else {
-      return false
-    }
-    // A key such as `never_lose_edits: true` says it all, and one that is false requires nothing.
-    guard !["false", "no", "0"].contains(text.lowercased()) else { return false }
+  /// The clauses of a statement, in lower case. Its key can be a part of it, as in `never_lose_edits: true`.
+  private func clauses(of fact: DraftFact) -> [String] {
+    guard let text = fact.node.scalarText, text.utf8.count <= Self.longestStatement,
+      text != "false", text != "0"
+    else { return [""] }
     let keys = fact.keys.filter {
-      !vocabulary.isListed($0, in: "groups") && vocabulary.lookUp($0, in: "homes") == nil
+      !vocabulary.isListed($0, in: "groups") && !vocabulary.isListed($0, in: "homes")
+        && spec["operations", $0] == nil
     }
-    let spaced = keys.filter { spec["operations", $0] == nil }.flatMap(DraftVocabulary.words)
-      .joined(separator: " ")
-    let whole = "\(spaced) \(text.lowercased().replacing(/[-_]/, with: " "))"
-    let clauses = whole.split(separator: #/[;,] | and |\. /#).map(String.init)
-    return clauses.map { read(clause: $0, of: fact) }.allSatisfy(\.self)
+    let whole =
+      (keys.flatMap(DraftVocabulary.words) + [text.lowercased().replacing(/[-_]/, with: " ")])
+    return whole.joined(separator: " ").split(
+      separator: #/[;,] | and |\. /#, omittingEmptySubsequences: false
+    ).map(String.init)
   }
 
-  private func read(clause: String, of fact: DraftFact) -> Bool {
-    let words = DraftVocabulary.words(in: clause.trimmingSuffix(".").description)
-    let pairs = zip(words, words.dropFirst()).map { "\($0)-\($1)" }
-    guard !(words + pairs).contains(where: { vocabulary.isListed($0, in: "hedges") }) else {
-      return false
-    }
+  /// Asks whether a clause means what its phrases suggest. Returns `false` if it has none.
+  private func ask(about clause: String, of fact: DraftFact) -> Bool {
     let found = phrases.compactMap { phrase in phrase.edits(for: clause).map { (phrase, $0) } }
     let edits = found.flatMap(\.1)
-    guard !found.isEmpty, edits.allSatisfy({ $0.value.isValid(at: $0.path) }) else { return false }
-    if found.contains(where: { $0.0.isAboutLeader }) { requireOneLeader(fact) }
-    guard !edits.isEmpty else { return true }
-    let others = words.filter { word in
-      !word.contains(where: \.isNumber) && !vocabulary.isListed(word, in: "plain")
-        && !found.contains { $0.0.words.contains(word) }
-    }
-    let operations = spec["operations"]?.keys ?? []
+    if found.contains(where: \.0.isAboutLeader) { askForLeader(fact) }
+    guard !edits.isEmpty else { return !found.isEmpty }
+    let (operations, words) = (spec["operations"]?.keys ?? [], DraftVocabulary.words(in: clause))
     let owner = ([fact.owner].compactMap(\.self) + fact.keys).first(where: operations.contains)
-    func placed(in names: [String]) -> [DraftEdit] {
-      names == operations
-        ? edits
-        : names.flatMap { name in edits.map { DraftEdit(["operations", name] + $0.path, $0.value) }
-        }
-    }
-    if owner != nil || others.isEmpty || operations.count == 1 {
-      let edits = placed(in: owner.map { [$0] } ?? operations)
-      for edit in edits { set(edit.path, to: edit.value, from: fact) }
-      remark(fact, as: edits)
-      return true
-    }
     questions.append { [self] spec in
       let named = operations.filter { name in
-        Self.item(named: others, among: [name] + Self.items(of: spec["operations", name])) != nil
-          || others.contains { vocabulary.lookUp($0, in: "sides") == uses[name]?.side ?? "" }
-      }.filter { name in
-        uses[name]?.kind != "read" || !edits.contains { $0.path.last == "data_loss" }
+        (Self.item(named: words, among: [name] + Self.items(of: spec["operations", name])) != nil
+          || words.contains { vocabulary.lookUp($0, in: "sides") == uses[name]?.side ?? "" })
+          && (uses[name]?.kind != "read" || !edits.contains { $0.path.last == "data_loss" })
       }
+      let lines = English.list(edits.map { "`\($0.text(from: ["requirements"]))`" })
       return DraftQuestion(
         text:
-          "The draft has \([fact].quoted), which is read as \(English.list(edits.map { "`\($0.text(from: ["requirements"]))`" })). For which operations?",
-        suggestion: (named.isEmpty ? operations : named).joined(separator: ", "), facts: [fact]
+          "The draft has \([fact].quoted). If that means \(lines), for which operations? Name them, or answer all or none.",
+        suggestion: owner
+          ?? (named.isEmpty || named == operations ? "all" : named.joined(separator: ", ")),
+        facts: [fact]
       ) { answer in
-        answer == DraftQuestion.nothing
-          ? [] : answer.listed.allSatisfy(operations.contains) ? placed(in: answer.listed) : nil
+        guard answer != DraftQuestion.nothing else { return [] }
+        guard answer == "all" || answer.listed.allSatisfy(operations.contains) else { return nil }
+        return (answer == "all" ? [[]] : answer.listed.map { ["operations", $0] }).flatMap {
+          owner in
+          edits.map {
+            DraftEdit(owner + $0.path, $0.value.filled(spec[at: owner + $0.path] ?? [:]))
+          }
+        }
       }
     }
     return true
@@ -113,8 +97,7 @@ extension DraftReader {
       return DraftQuestion(
         text: "The draft has \([fact].quoted). Which invariant is that, and of which data? "
           + "An invariant is unique, non-negative, upper-bound, sum-preserved or exactly-one.",
-        suggestion: item.map { "\(kind) \($0)" } ?? DraftQuestion.nothing, facts: [fact],
-        isSettled: items.count == 1 && fact.node.scalarText != "false"
+        suggestion: item.map { "\(kind) \($0)" } ?? DraftQuestion.nothing, facts: [fact]
       ) { answer in
         let parts = answer.split(separator: " ", maxSplits: 1).map(String.init)
         guard parts.count == 2, items.contains(parts[1]) else {
@@ -131,26 +114,31 @@ extension DraftReader {
 struct Phrase {
   private let pattern: Regex<AnyRegexOutput>
   private let entry: YAMLValue
-  /// The words that belong to the phrase itself, and so name no operation.
-  let words: Set<String>
 
   var isAboutLeader: Bool { entry["as"] != nil }
 
   static func all(in vocabulary: DraftVocabulary) -> [Phrase] {
     (vocabulary.root["phrases"]?.items ?? []).compactMap { entry in
-      guard let text = entry["match"]?.text, let pattern = try? Regex(text) else { return nil }
-      let words = text.replacing(/\\./, with: " ").split { !$0.isLetter }.map(String.init)
-      return Phrase(
-        pattern: pattern.wordBoundaryKind(.simple), entry: entry,
-        words: Set(words + (entry["plain"]?.words ?? [])))
+      let text = entry["match"]?.text?.replacing(
+        "<time>", with: #"\b\d[\d.,]* ?[a-zµ]+(?: ?\d[\d.]* ?[a-z]+)*"#)
+      return text.flatMap { try? Regex($0) }.map {
+        Phrase(pattern: $0.wordBoundaryKind(.simple), entry: entry)
+      }
     }
   }
 
-  /// The requirements that a clause states; `nil` if it does not have this phrase.
+  /// The requirements that a clause suggests; `nil` if it lacks this phrase, hedges it, or has a
+  /// quantity that a spec cannot have.
   func edits(for clause: String) -> [DraftEdit]? {
-    guard let match = clause.firstMatch(of: pattern) else { return nil }
+    guard let match = clause.firstMatch(of: pattern),
+      !DraftVocabulary.shared.isHedged(clause.replacing(pattern, with: " "))
+    else { return nil }
     func filled(_ text: String) -> String {
-      text.replacing(/\$(\d)/) { String(match.output[Int($0.1) ?? 0].substring ?? "") }
+      guard text.hasPrefix("$"),
+        let part = Int(text.dropFirst()).flatMap({ match.output[$0].substring })
+      else { return text }
+      return Duration(written: String(part))?.notation
+        ?? part.replacing(" %", with: "%").description
     }
     func filled(_ value: YAMLValue) -> YAMLValue {
       switch value {
@@ -159,6 +147,7 @@ struct Phrase {
       case .map(let entries): .map(entries.map { .init(filled($0.key), filled($0.value)) })
       }
     }
-    return (entry["write"]?.entries ?? []).map { DraftEdit($0.key.path, filled($0.value)) }
+    let edits = (entry["write"]?.entries ?? []).map { DraftEdit($0.key.path, filled($0.value)) }
+    return edits.allSatisfy { $0.value.isValid(at: $0.path) } ? edits : nil
   }
 }

@@ -14,7 +14,7 @@ extension DraftReader {
       return kind
     }
     let written = text.lowercased().split(separator: "/").last ?? ""
-    let version = written.firstMatch(of: /[: ]v?(\d+(?:\.\d+)*)/)
+    let version = written.firstMatch(of: /[: ]v?(\d+(?:\.\d+)*)\S*$/)
     let name = written[..<(version?.range.lowerBound ?? written.endIndex)].prefix { $0 != ":" }
       .split(separator: " ").joined(separator: "-")
     return knowledge.product(named: name) == nil ? nil : name + (version.map { ":\($0.1)" } ?? "")
@@ -52,7 +52,7 @@ extension DraftReader {
   }
 
   /// The `role` that a word such as `cache` or `queues` stands for.
-  private func role(_ word: String) -> String? {
+  func role(_ word: String) -> String? {
     ["caches": "cache", "brokers": "broker"][vocabulary.lookUp(word, in: "sections") ?? ""]
   }
 
@@ -113,7 +113,7 @@ extension DraftReader {
       }
       readEntry(name, body, in: .store, under: ["stores"])
     }
-    let isCalledCache = DraftVocabulary.words(in: name).contains("cache")
+    let isCalledCache = DraftVocabulary.words(in: name).last == "cache"
     if spec["stores", name, "role"] == nil,
       let role = role ?? (isCalledCache && body.node["product"] == nil ? "cache" : nil)
     {
@@ -161,7 +161,9 @@ extension DraftReader {
     }
     let products = (scope == .store ? [path[1]] : spec["stores"]?.keys ?? []).compactMap(
       product(of:))
-    let names = [key] + meanings.flatMap { $0.entry["setting"]?.words ?? [] }
+    // The settings with other names are all periods.
+    let isPeriod = fact.value.isValid(at: ["data", "", "keep_for"])
+    let names = [key] + meanings.flatMap { isPeriod ? $0.entry["setting"]?.words ?? [] : [] }
     let name = names.first { name in
       products.contains {
         $0.setting(named: name)?.allows(text)
@@ -252,6 +254,15 @@ extension DraftReader {
     return true
   }
 
+  /// Whether a fact that was left out names a product that no store has.
+  private var mayHaveOtherStore: Bool {
+    let declared = (spec["stores"]?.keys ?? []).compactMap(product(of:))
+    return leftovers.flatMap { $0.text.split { !$0.isLetter } }.contains { word in
+      knowledge.product(named: word.lowercased()).map { named in !declared.contains { $0 === named }
+      } == true
+    }
+  }
+
   /// Asks which store holds the items that name none.
   func homeQuestion(in spec: YAMLValue) -> DraftQuestion? {
     let items = (spec["data"]?.entries ?? []).filter {
@@ -277,7 +288,7 @@ extension DraftReader {
       text: "Which store holds \(English.list(items.map { "`\($0)`" }))?"
         + (databases.count > 1 ? choice : ""),
       suggestion: (Set(homes).count == 1 ? [homes[0]] : homes).joined(separator: ", "),
-      isSettled: databases.count == 1
+      isSettled: databases.count == 1 && !mayHaveOtherStore
     ) { answer in
       let names = answer.listed
       guard names.count == 1 || names.count == items.count else { return nil }

@@ -71,6 +71,7 @@ extension DraftReader {
       store != soleHome || target.key != nil && !["reads", "writes"].contains(target.key)
         || !hasItems
     {
+      guard target.key != nil || kind != nil else { return leftovers.append(fact) }
       let isRead = target.key == "consumes" || target.key != "publishes" && kind == "read"
       let event =
         store == target.name || isStoreWord(target.name) ? "\(store)-message" : target.name
@@ -87,7 +88,22 @@ extension DraftReader {
         target.name, at: path + [key], [key == "publishes" ? "to" : "from": broker], from: fact)
     } else if isItem(target, of: name) {
       guard !isSpec || spec["data", target.name] != nil else { return leftovers.append(fact) }
-      access([target.name], as: kind, by: name, from: fact)
+      // An operation that writes can also depend on an item that it only reads.
+      if target.key != nil || kind == "read"
+        || !target.mayBeService && uses[name]?.isInferred == false
+      {
+        access([target.name], as: kind, by: name, from: fact)
+      } else if isSpec {
+        let options = ["reads", "writes"].map { key in
+          [
+            DraftEdit(
+              path + [key], .texts(unique(Self.names(spec[at: path + [key]]) + [target.name])))
+          ]
+        }
+        _ = offer(options, for: fact, nil)
+      } else if !Self.items(of: spec[at: path]).contains(target.name) {
+        access([target.name], as: nil, by: name, from: fact)
+      }
     } else if store == nil,
       target.key == "calls" || target.mayBeService && spec["services", target.name] != nil
     {
@@ -152,7 +168,11 @@ extension DraftReader {
       set(path + ["reads_from"], to: .text(node), from: fact)
     }
     let isCache = store.map(stores(.cache).contains) == true
-    let named = unique((uses[name]?.targets ?? []).filter { isItem($0, of: name) }.map(\.name))
+    // An item that the operation reads says nothing about a store that it writes.
+    let named = unique(
+      (uses[name]?.targets ?? []).filter {
+        isItem($0, of: name) && ($0.key == nil || target.key == nil || $0.key == target.key)
+      }.map(\.name))
     let own = isCache ? unique(Self.items(of: spec[at: path])) : named
     let all = unique(
       (spec["data"]?.keys ?? [])
@@ -194,7 +214,7 @@ extension DraftReader {
   }
 
   /// The name of a store without the words that say what it is: `orders` for `orders-db`.
-  private func itemName(of store: String) -> String? {
+  func itemName(of store: String) -> String? {
     let all = DraftVocabulary.words(in: store)
     let words = all.filter {
       !isStoreWord($0) && product(in: $0) == nil && !["main", "primary"].contains($0)

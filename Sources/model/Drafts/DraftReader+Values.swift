@@ -15,51 +15,54 @@ extension DraftReader {
     /// The duration, if the fact is a latency target that lacks only its percentile.
     var time: String? {
       guard paths[0].last == "latency", let text = fact.node.scalarText else { return nil }
-      return DraftReader.spellings(of: text, unit: term.unit).first {
-        SpecFormat.accepts(["p99": .text($0)], at: paths[0])
+      return DraftReader.quantity(in: text, term).flatMap {
+        SpecFormat.accepts(["p99": .text($0)], at: paths[0]) ? $0 : nil
       }
     }
   }
 
-  /// Returns candidate spec notations for informal text. For example, `< 200` with the unit `ms`
-  /// yields `200ms` and `200`.
-  static func spellings(of text: String, unit: String?) -> [String] {
-    let qualifiers = [
-      "under", "below", "within", "max", "at", "most", "least", "less", "than", "about",
-    ]
-    let plain = text.split { $0.isWhitespace || "<>=≤≥~".contains($0) }.filter {
-      !qualifiers.contains($0.lowercased()) && DraftVocabulary.percentile(String($0)) == nil
+  /// A value without its percentile and bound, and with the unit of its key: `200ms` for `< 200` under
+  /// `latency_ms`. Returns `nil` if it has another unit than its key.
+  static func quantity(in text: String, _ term: Term) -> String? {
+    var plain = text.split(whereSeparator: \.isWhitespace).filter {
+      DraftVocabulary.percentile(String($0)) == nil
     }.joined(separator: " ")
-    let isNumber = plain.last?.isNumber == true || unit?.hasPrefix("/") == true
-    return (unit.map { isNumber ? [plain + $0] : [] } ?? []) + [plain]
+    if plain != text, plain.hasSuffix(" at") { plain.removeLast(" at".count) }
+    if let bound = term.bounds.filter(plain.lowercased().hasPrefix).map(\.count).max() {
+      plain = String(plain.dropFirst(bound).drop(while: \.isWhitespace))
+    }
+    guard let unit = term.unit, plain.first?.isNumber == true, !plain.hasSuffix(unit) else {
+      return plain
+    }
+    return plain.last?.isNumber == true || unit.hasPrefix("/") ? plain + unit : nil
   }
 
   /// Converts informal text to a valid value for the spec path; `nil` if it is invalid or
   /// ambiguous.
-  private static func value(_ text: String, _ term: Term, at path: [String])
-    -> YAMLValue?
-  {
-    var texts = spellings(of: text, unit: term.unit)
-    if path.last == "availability", let number = Double(texts[0]), number > 0, number != 1 {
+  private static func value(_ text: String, _ term: Term, at path: [String]) -> YAMLValue? {
+    guard var plain = quantity(in: text, term) else { return nil }
+    if path.last == "availability", let number = Double(plain) {
       let percent = number < 1 ? (number * 1e10).rounded() / 1e8 : number
-      texts = [(Int(exactly: percent).map(String.init) ?? "\(percent)") + "%"]
+      // A smaller number may count nines, or seconds.
+      guard percent >= 90 else { return nil }
+      plain = (Int(exactly: percent).map(String.init) ?? "\(percent)") + "%"
     }
-    // Also try the text without words that repeat the key, as in `consistency: eventual
-    // consistency`.
-    let own =
-      path.suffix(1).flatMap(DraftVocabulary.words) + ["node", "nodes", "failure", "failures"]
-    texts.append(
-      DraftVocabulary.words(in: text).filter { !own.contains($0) }.joined(separator: "-"))
+    let joined = plain.lowercased().split { " _".contains($0) }.joined(separator: "-")
+    let texts =
+      [plain]
+      + (term.nouns + path.suffix(1)).filter { joined.hasSuffix("-" + $0) }.map {
+        String(joined.dropLast($0.count + 1))
+      }
     // An alias, such as `crdt`, stands for a value only if the key takes a fixed set of words.
-    let takesAnyText = SpecFormat.accepts("any-text", at: path)
-    let aliased = takesAnyText ? [] : DraftVocabulary.shared.standardValues(for: text)
+    let takesOthers = ["any-text", "true"].contains { SpecFormat.accepts(.text($0), at: path) }
+    let aliased = takesOthers ? [] : DraftVocabulary.shared.standardValues(for: text)
     var values = (aliased + texts).map(YAMLValue.text)
     if path.last == "latency" {
       let named = text.split { !$0.isLetter && !$0.isNumber && $0 != "." }.lazy.compactMap {
         DraftVocabulary.percentile(String($0))
       }
       guard let percentile = term.percentile ?? named.first else { return nil }
-      values = values.dropLast().map { [percentile: $0] }
+      values = values.map { [percentile: $0] }
     }
     return values.first { SpecFormat.accepts($0, at: path) }
   }
@@ -71,8 +74,10 @@ extension DraftReader {
     under owner: [String]
   ) -> Bool {
     if !meaning.targets.isEmpty {
+      let value = fact.node.scalarText.flatMap { Self.quantity(in: $0, term) }.map(YAMLValue.text)
       return offer(
-        meaning.targets.map { [DraftEdit(owner + $0, fact.value)] }, for: fact, meaning.question)
+        meaning.targets.map { [DraftEdit(owner + $0, value ?? fact.value)] }, for: fact,
+        meaning.question)
     }
     guard let target = meaning.target, let owners = owners(under: owner, term, target) else {
       return false
@@ -115,7 +120,7 @@ extension DraftReader {
       isProse(fact)
     {
       statements.append(fact)
-    } else if meaning.question != nil {
+    } else if meaning.question != nil, !text.contains(" ") || !vocabulary.isHedged(text) {
       ambiguities.append(Ambiguity(fact: fact, meaning: meaning, term: term, paths: paths))
     } else {
       return false
@@ -124,7 +129,7 @@ extension DraftReader {
   }
 
   /// Asks which of several meanings a fact has. Returns `false` if its value suits none.
-  private func offer(_ options: [[DraftEdit]], for fact: DraftFact, _ question: String?) -> Bool {
+  func offer(_ options: [[DraftEdit]], for fact: DraftFact, _ question: String?) -> Bool {
     let options = options.filter { $0.allSatisfy { $0.value.isValid(at: $0.path) } }
     guard !options.isEmpty else { return false }
     let numbered = options.enumerated().map { index, edits in
@@ -187,11 +192,11 @@ extension DraftReader {
     let (first, paths) = (ambiguities[0], unique(ambiguities.flatMap(\.paths)))
     let implied = ambiguities.lazy.compactMap { ambiguity -> String? in
       let text = ambiguity.fact.node.scalarText ?? ""
-      let unit = ambiguity.meaning.entry["unit"]?.text
+      var term = ambiguity.term
+      term.unit = term.unit ?? ambiguity.meaning.entry["unit"]?.text
       return ambiguity.meaning.value(for: text)?.text
-        ?? spellings(of: text, unit: ambiguity.term.unit ?? unit).first {
-          value($0, ambiguity.term, at: paths[0]) != nil
-        }
+        ?? ([text] + DraftVocabulary.words(in: text).prefix(1).filter { $0.allSatisfy(\.isLetter) })
+        .compactMap { quantity(in: $0, term) }.first { value($0, term, at: paths[0]) != nil }
     }.first
     let facts = ambiguities.map(\.fact)
     return DraftQuestion(
@@ -201,7 +206,10 @@ extension DraftReader {
       let text =
         first.meaning.value(for: answer)?.text.flatMap { $0 == "note" ? nil : $0 } ?? answer
       // For a loss, `none` is a value and does not leave the fact out.
-      guard let value = value(text, .init(percentile: first.term.percentile), at: paths[0]) else {
+      guard
+        let value = value(
+          text, .init(percentile: first.term.percentile, bounds: first.term.bounds), at: paths[0])
+      else {
         return [DraftQuestion.nothing, "no"].contains(answer) ? [] : nil
       }
       return paths.map { DraftEdit($0, value) }

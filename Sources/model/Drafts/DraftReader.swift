@@ -45,9 +45,7 @@ final class DraftReader {
   /// Prepares to add to a spec.
   init(continuing spec: YAMLValue, knowledge: KnowledgeBase) {
     (self.spec, self.knowledge, isSpec) = (spec, knowledge, true)
-    for operation in spec["operations"]?.keys ?? [] {
-      uses[operation] = DataUse(kind: kind(of: operation))
-    }
+    for operation in spec["operations"]?.keys ?? [] { inferKind(of: operation) }
   }
 
   /// Reads a whole draft.
@@ -65,7 +63,7 @@ final class DraftReader {
     _ = settle(home)
     questions = first + questions + placeQuestions + [home]
     if first.isEmpty { questions = questions.filter { !settle($0) } }
-    questions += repeatQuestions
+    questions += repeatQuestions + [{ [self] in feedQuestion(in: $0) }]
   }
 
   /// Applies the facts that depend on others.
@@ -204,7 +202,13 @@ final class DraftReader {
     guard let home, ["requirements", "constraints", "team"].contains(home),
       fact.node.scalarText == nil
     else { return read(fact, in: .general, under: []) }
-    if home == "constraints", fact.node.items != nil, carry(fact, to: [home]) { return }
+    // The format's short form is a list of required products, and not of sentences.
+    if home == "constraints", fact.node.items != nil,
+      !fact.value.names.contains(where: { $0.contains(" ") && product(in: $0) == nil }),
+      carry(fact, to: [home])
+    {
+      return
+    }
     for var item in fact.items {
       item.isRequirement = home != "team"
       if item.node.pairs == nil { statements.append(item) }
@@ -366,6 +370,7 @@ final class DraftReader {
 
   /// Sets a value in the spec, or adds the fact to `leftovers` if it contradicts an earlier value.
   func set(_ path: [String], to value: YAMLValue, from fact: DraftFact) {
+    let value = isSpec ? value : Secrets.masking(value, at: path)
     let merged = spec[at: path]?.filled(value) ?? value
     let isInMap = path.indices.allSatisfy { spec[at: Array(path[..<$0])]?.isMap != false }
     guard isInMap, value.filled(merged).isSameContent(as: merged) else {

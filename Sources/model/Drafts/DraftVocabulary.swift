@@ -2,7 +2,7 @@ import SystemModel
 import YAMLDocument
 
 /// Maps the informal keys and values that people write in drafts to those of the spec format.
-package struct DraftVocabulary: Sendable {
+struct DraftVocabulary: Sendable {
   /// The part of a spec that a key is written in: a kind of record, or none.
   struct Scope: Hashable {
     let name: String
@@ -24,6 +24,7 @@ package struct DraftVocabulary: Sendable {
     var target: [String]? { entry["to"]?.text?.path }
     /// The keys that it may stand for, if there are several.
     var targets: [[String]] { (entry["to"]?.items ?? []).compactMap(\.text?.path) }
+    var forms: [String] { entry["forms"]?.words ?? [] }
     var part: String? { entry["part"]?.text }
     var isAlways: Bool { entry["always"] != nil }
     var handler: String? { entry["as"]?.text }
@@ -34,23 +35,25 @@ package struct DraftVocabulary: Sendable {
     /// Translates a value written in a draft. The result is a value for the spec key `target`, a
     /// map of other paths and their values, or a list of such meanings.
     func value(for written: String) -> YAMLValue? {
+      guard !written.contains(where: "<>!≠≤≥".contains) else { return nil }
       let word = DraftVocabulary.words(in: written).joined(separator: "-")
       return entry["values"]?.entries.first { $0.key.split(separator: " ").contains(word[...]) }?
         .value
     }
   }
 
-  /// A key split into its base name and qualifiers. The base name of `maxReadLatencyP99Ms` is
-  /// `latency`.
+  /// What a key says about its value, as in `readLatencyP99Ms`.
   struct Term {
-    var name = ""
     var unit: String?
     var percentile: String?
     /// `reads` or `writes`, if the key applies only to read operations or only to write operations.
     var side: String?
+    /// The words that can precede the value, such as `at most`, and those that can follow it.
+    var bounds: [String] = []
+    var nouns: [String] = []
   }
 
-  package static let shared = DraftVocabulary()
+  static let shared = DraftVocabulary()
 
   let root = VocabularyFile.root
   /// For each table, the terms by their synonyms. A plain list has one term.
@@ -59,7 +62,15 @@ package struct DraftVocabulary: Sendable {
   /// The meanings by scope and key, in file order.
   private var meanings: [[String]: [Meaning]] = [:]
 
+  /// The text around the key in each longer spelling, with the name of its set.
+  private let forms: [(set: String, prefix: Substring, suffix: Substring)]
+
   private init() {
+    forms = (VocabularyFile.root["forms"]?.entries ?? []).flatMap { set in
+      set.value.words.map { form in
+        (set.key, form.prefix { $0 != "*" }, form.drop { $0 != "*" }.dropFirst())
+      }
+    }
     tables = VocabularyFile.root.entries.reduce(into: [:]) {
       $0[$1.key] = VocabularyFile.inverted($1.value.text == nil ? $1.value : [$1.key: $1.value])
     }
@@ -69,14 +80,6 @@ package struct DraftVocabulary: Sendable {
           meanings[[scope, key], default: []].append(Meaning(entry: entry))
         }
       }
-    }
-  }
-
-  /// The first questions for a user who has no draft, each with the draft key that stores its
-  /// answer.
-  package var opening: [(key: String, question: String, suggestion: String)] {
-    (root["opening"]?.entries ?? []).map {
-      ($0.key, $0.value["ask"]?.text ?? "", $0.value["suggest"]?.text ?? "")
     }
   }
 
@@ -92,17 +95,53 @@ package struct DraftVocabulary: Sendable {
     lookUp(text, in: list) != nil
   }
 
-  /// Looks up a path of keys, first as written and then without qualifiers such as `max` or `p99`.
+  /// Whether a text has a word that may negate or weaken it.
+  func isHedged(_ text: String) -> Bool {
+    Self.words(in: text.replacing(".", with: " ")).contains { isListed($0, in: "hedges") }
+  }
+
+  /// Looks up a path of keys. An entry matches its own keys, in the forms and with the units that it
+  /// lists.
   func meanings(of keys: [String], in scope: Scope) -> [(meaning: Meaning, term: Term)] {
     let words = keys.filter { !isListed($0, in: "groups") || $0 == keys.last }.flatMap(Self.words)
-    var term = term(of: words)
+    let (name, term) = split(words)
     if let exact = meanings[[scope.name, words.joined(separator: "-")]] {
-      term.side = nil
-      return exact.map { ($0, term) }
+      return exact.map {
+        ($0, self.term(Term(unit: term.unit, percentile: term.percentile), for: $0) ?? Term())
+      }
     }
-    if term.name.isEmpty { term.name = term.percentile != nil ? "latency" : "" }
-    if term.name.isEmpty, term.unit?.hasPrefix("/") == true { term.name = "rate" }
-    return (meanings[[scope.name, term.name]] ?? []).map { ($0, term) }
+    // A percentile or a unit of rate can stand for the key, as in `p99_ms` and `peak_rps`.
+    let implied =
+      term.percentile != nil ? "latency" : term.unit?.hasPrefix("/") == true ? "rate" : nil
+    let names = [name] + (implied.map { [name + [$0], [$0] + name] } ?? [])
+    return names.lazy.map { name in
+      self.meanings(ofForm: name.joined(separator: "-"), in: scope).compactMap { meaning in
+        self.term(term, for: meaning).map { (meaning: meaning, term: $0) }
+      }
+    }.first { !$0.isEmpty } ?? []
+  }
+
+  private func meanings(ofForm name: String, in scope: Scope) -> [Meaning] {
+    meanings[[scope.name, name]]
+      ?? forms.flatMap { set, prefix, suffix -> [Meaning] in
+        guard name.hasPrefix(prefix), name.hasSuffix(suffix) else { return [] }
+        let key = String(name.dropFirst(prefix.count).dropLast(suffix.count))
+        return (meanings[[scope.name, key]] ?? []).filter { $0.forms.contains(set) }
+      }
+  }
+
+  /// The term with the words that a meaning allows around a value; `nil` if the meaning does not take
+  /// its unit, percentile or side.
+  private func term(_ term: Term, for meaning: Meaning) -> Term? {
+    let units = root["quantities", meaning.entry["quantity"]?.text ?? ""]?.words ?? []
+    guard term.unit.map(units.contains) != false,
+      term.percentile == nil || meaning.target?.last == "latency",
+      term.side == nil || meaning.target != nil
+    else { return nil }
+    var term = term
+    term.bounds = meaning.forms.flatMap { root["bounds", $0]?.names ?? [] }
+    term.nouns = meaning.entry["nouns"]?.words ?? []
+    return term
   }
 
   /// Whether a key has a meaning that this code reads.
@@ -110,29 +149,21 @@ package struct DraftVocabulary: Sendable {
     meanings(of: [key], in: scope).contains { $0.meaning.handler == handler }
   }
 
-  private func term(of words: [String]) -> Term {
-    var (term, rest) = (Term(), [String]())
-    for (previous, word) in zip([""] + words, words) where word != "per" {
-      if previous == "per" {
-        guard let unit = lookUp(word, in: "units") else {
-          rest += ["per", word]
-          continue
-        }
-        term.unit = "/" + unit
-      } else if let percentile = Self.percentile(word) {
-        term.percentile = percentile
-      } else if word == words.last, word != words.first || word != "min",
-        let unit = lookUp(word, in: "units")
-      {
-        term.unit = unit
-      } else if let side = lookUp(word, in: "sides"), term.side == nil {
-        term.side = side
-      } else if !isListed(word, in: "filler") {
-        rest.append(word)
-      }
+  /// Separates the unit, the percentile and the side of a key from its name.
+  private func split(_ words: [String]) -> (name: [String], term: Term) {
+    var (name, term) = (words, Term())
+    if let unit = name.last.flatMap({ lookUp($0, in: "units") }) {
+      name.removeLast()
+      term.unit = name.last == "per" ? "/" + unit : unit
+      if name.last == "per" { name.removeLast() }
     }
-    term.name = rest.joined(separator: "-")
-    return term
+    if let index = name.firstIndex(where: { Self.percentile($0) != nil }) {
+      term.percentile = Self.percentile(name.remove(at: index))
+    }
+    if let index = name.firstIndex(where: { isListed($0, in: "sides") }) {
+      term.side = lookUp(name.remove(at: index), in: "sides")
+    }
+    return (name, term)
   }
 
   /// The format's name for a word such as `p99`, `P999` or `median`.

@@ -13,7 +13,8 @@ extension RewrittenDraft {
   package func text(comments: [String] = []) -> String {
     let open = openQuestions
     let header = [
-      comments.isEmpty ? [] : ["The draft had these comments:"] + comments.map { "- " + $0 },
+      comments.isEmpty
+        ? [] : ["The draft had these comments:"] + comments.map { "- " + Secrets.masking($0) },
       remarks,
       notes.isEmpty ? [] : ["These keys change no result:"] + notes.map { "- " + $0 },
     ]

@@ -117,13 +117,16 @@ package struct RewrittenDraft {
     return nil
   }
 
+  /// Adds a question after the others.
+  mutating func ask(_ question: @escaping DraftQuestion.Pending) { pending.append(question) }
+
   /// Leaves the next question open.
   package mutating func skip() { skipped.append(pending.removeFirst()) }
 
   /// Answers the next question. Returns what is wrong with the answer, if anything.
   package mutating func answer(_ text: String) -> String? {
     guard let question = nextQuestion() else { return nil }
-    guard let edits = question.edits(text) else { return "it is none of the possible answers" }
+    guard let edits = question.edits(text) else { return question.form }
     if let error = errors(in: spec.applying(edits)).errors.first { return error.message }
     spec = spec.applying(edits).leavingOut(edits.isEmpty ? question.facts : [])
     pending.removeFirst()

@@ -25,14 +25,21 @@ package struct StandardSpelling {
   private var editor: SpecEditor
   private let tree: YAMLValue
 
-  /// Returns `nil` if the spec has no stray keys, or too many.
-  package init?(_ file: SourceFile, knowledge: KnowledgeBase) {
-    let strays = StrayPair.all(in: file)
-    guard !strays.isEmpty, strays.count <= Self.limits.keys,
-      strays.count * file.bytes.count <= Self.limits.work,
-      strays.allSatisfy({ RewrittenDraft.isWithinLimits($0.pair.value) }),
-      let tree = SpecTree(file)?.value
-    else { return nil }
+  /// Returns `nil` if the spec has no stray keys.
+  ///
+  /// - Throws: If it has too many.
+  package init?(_ file: SourceFile, knowledge: KnowledgeBase) throws(DiagnosticError) {
+    let strays = StrayPair.all(in: file).filter { RewrittenDraft.isWithinLimits($0.pair.value) }
+    let limit = min(Self.limits.keys, max(1, Self.limits.work / max(1, file.bytes.count)))
+    guard strays.count <= limit else {
+      throw DiagnosticError([
+        Diagnostic(
+          "the spec has \(strays.count) keys or values that the format does not have, and at most \(limit) other spellings are read\(limit < Self.limits.keys ? " at this size" : "")",
+          at: SourceLocation(file: file, span: strays[0].pair.key.span),
+          help: "correct the commonest, and run the command again; this is the first")
+      ])
+    }
+    guard !strays.isEmpty, let tree = SpecTree(file)?.value else { return nil }
     (self.file, self.tree, editor) = (file, tree, SpecEditor(file))
     // A path of keys cannot name the entry of a list, so each entry is read apart.
     for group in strays.groups(by: \.listEntry) { read(group, knowledge) }
@@ -78,7 +85,11 @@ package struct StandardSpelling {
         }
         continue
       }
-      let carried = reader.carried.filter { isOwn($0.fact) }.map(\.edit)
+      let own = reader.carried.filter { isOwn($0.fact) }
+      let carried = own.map(\.edit)
+      let heirs = own.filter { stray.pair.value[$0.fact.keys.last ?? ""] != nil }.map {
+        ($0.fact.keys.last ?? "", $0.edit.path)
+      }
       let isNote = carried.isEmpty && reader.descriptive.contains(where: isOwn)
       let edits =
         isNote
@@ -86,7 +97,8 @@ package struct StandardSpelling {
         : Self.changes(carried, from: spec, to: reader.spec)
       apply(
         edits, shown: edits.isEmpty ? carried : edits,
-        removing: reader.removed.filter { isOwn($0.fact) }.map(\.path), for: stray)
+        removing: reader.removed.filter { isOwn($0.fact) }.map(\.path), for: stray,
+        heirs: Dictionary(heirs) { first, _ in first })
     }
   }
 
@@ -106,7 +118,8 @@ package struct StandardSpelling {
   }
 
   private mutating func apply(
-    _ edits: [DraftEdit], shown: [DraftEdit], removing paths: [[String]], for stray: StrayPair
+    _ edits: [DraftEdit], shown: [DraftEdit], removing paths: [[String]], for stray: StrayPair,
+    heirs: [String: [String]]
   ) {
     let entry = stray.listEntry
     guard !shown.isEmpty, edits.allSatisfy({ $0.path.starts(with: entry.keys) }) else { return }
@@ -116,20 +129,25 @@ package struct StandardSpelling {
         change: change)
     }
     let own = stray.owner.keys + [stray.field ?? stray.key]
-    let removals = ([own] + paths).filter { path in !edits.contains { $0.path == path } }.map {
+    let removals = paths.filter { path in !edits.contains { $0.path == path } }.map {
       edit($0, .remove)
     }
-    guard let edited = editor.applying(removals + edits.map { edit($0.path, .set($0.value)) })
+    let changes = removals + edits.map { edit($0.path, .set($0.value)) }
+    guard
+      let edited = edits.contains(where: { $0.path == own })
+        ? editor.applying(changes)
+        : editor.replacing(
+          edit(own, .remove).components, by: changes, heirs: entry.isEmpty ? heirs : [:])
     else {
       return hints.append((location(of: stray), "replace it with \(Self.lines(shown))", true))
     }
     editor = edited
-    let written = "\(stray.key): \(YAMLText.flow(YAMLValue(stray.pair.value)))"
+    let written = Secrets.masking("\(stray.key): \(YAMLText.flow(YAMLValue(stray.pair.value)))")
     readings.append(
       Reading(
         location: SourceLocation(file: file, span: stray.pair.key.span),
         written: written.count > 120 ? "\(written.prefix(117))..." : written,
-        standard: unique(shown.map { $0.text(from: stray.owner.keys) })))
+        standard: unique(shown.map { Secrets.masking($0.text(from: stray.owner.keys)) })))
   }
 
   private func location(of stray: StrayPair) -> SourceLocation {

@@ -67,7 +67,7 @@ import Testing
     let terminal = try PseudoTerminal(
       ["init", "--from", "draft.yaml", "-o", "system.yaml"], in: folder.url)
     for (prompt, answer) in [
-      ("[locker]: ", "bookings"), ("[bookings]: ", ""), ("[linearizable]: ", "very"),
+      ("[writes locker]: ", "bookings"), ("[reads bookings]: ", ""), ("[linearizable]: ", "very"),
       ("[linearizable]: ", "causal"), ("[p99]: ", "95"),
     ] {
       try terminal.expect(prompt)
@@ -81,9 +81,10 @@ import Testing
     #expect(!spec.contains("questions:"))
   }
 
-  @Test func `on a terminal, init writes a spec from nothing`() throws {
-    let terminal = try PseudoTerminal(["init", "-o", "system.yaml"], in: folder.url)
-    terminal.send(String(repeating: "\n", count: 10))
+  @Test(arguments: [["init"], ["init", "-o", "system.yaml"]])
+  func `on a terminal, init writes a spec from nothing`(arguments: [String]) throws {
+    let terminal = try PseudoTerminal(arguments, in: folder.url)
+    terminal.send(String(repeating: "\n", count: 12))
     #expect(try terminal.end() == 0)
     #expect(try run("analyze", "--fail-on", "high").code == 0)
     #expect(try !isIncomplete(text("system.yaml")))

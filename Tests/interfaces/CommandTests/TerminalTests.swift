@@ -53,7 +53,7 @@ import Testing
     "simulate merge #stored/0.1.0/simulation.json",
     "validate invalid.yaml", "query weak.yaml size(system.stores)", "explain",
     "explain async-failover-loses-writes", "explain split brain", "explain postgresql",
-    "rules list", "rules test rules", "facts", "init", "products list",
+    "rules list", "rules test rules", "facts", "init --no-input", "products list",
     "products show postgresql", "check #histories/stale-read.log --model cas-register",
     "bench --list",
     "bench lamport-clock --rounds 1 --sample-time 10us", "calc quorum a*b+c*d*e --explain",

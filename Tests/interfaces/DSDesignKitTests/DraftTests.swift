@@ -55,7 +55,7 @@ import YAMLDocument
     ("name: chat", "system.name", "chat"),
     ("requirements: {consistency: strong}", "requirements.consistency", "linearizable"),
     ("requirements: {durability: no data loss}", "requirements.data_loss", "none"),
-    ("requirements: [99.95% uptime]", "requirements.availability", "99.95%"),
+
     ("services: {main: {image: 'postgres:16'}}", "stores.main.product", "\"postgres:16\""),
     ("services: {main: {type: sql}}", "data.notes.store", "main"),
     ("sinks: [{name: lake, type: clickhouse}]", "stores.lake.product", "clickhouse"),

@@ -104,7 +104,7 @@ import YAMLDocument
       for turn in 0..<(cases.isEmpty ? 0 : max(words.count, cases.count)) {
         let (word, (value, standard)) = (words[turn % words.count], cases[turn % cases.count])
         let written = file(try spec(adding: [word: value], at: place, for: entry))
-        guard let spelling = StandardSpelling(written, knowledge: knowledge),
+        guard let spelling = try StandardSpelling(written, knowledge: knowledge),
           !spelling.readings.isEmpty
         else { continue }
         isUsed = true
@@ -142,22 +142,29 @@ import YAMLDocument
   }
 
   @Test(arguments: phrases.indices)
-  func `a requirement in prose gives its keys, unless it is hedged`(index: Int) throws {
+  func `a requirement in prose is a question, and a negated one suggests nothing`(index: Int) throws
+  {
     let phrase = Self.phrases[index]
-    func rewritten(_ text: String) throws -> YAMLValue {
+    func rewritten(_ text: String) throws -> RewrittenDraft {
       let draft: YAMLValue = [
         "operations": ["save": ["writes": "notes"]], "requirements": [.text(text)],
       ]
-      return try tree(try #require(Session().rewrite(file(draft))).text())
+      return try #require(Session().rewrite(file(draft)))
     }
     let example = try #require(phrase["example"]?.text)
-    let spec = try rewritten(example)
-    #expect(spec["left_out"] == nil && spec["questions"] == nil, "\(example)")
-    for path in phrase["write"]?.keys ?? ["coordination"] {
-      #expect(spec[at: keys(path)] != nil, "\(example)")
+    var draft = try rewritten(example)
+    let asked = try tree(draft.text())
+    let question = draft.nextQuestion()
+    #expect(try draft.answer(#require(question).suggestion) == nil)
+    let answered = try tree(draft.text())
+    #expect(answered["left_out"] == nil && answered["questions"] == nil, "\(example)")
+    for path in (phrase["write"]?.keys ?? ["coordination.leader.purpose"]).map(keys) {
+      #expect(asked[at: path] == nil && answered[at: path] != nil, "\(example)")
     }
-    let hedged = try rewritten("\(example) is not required")
-    #expect(hedged["left_out"] != nil && hedged["requirements"] == nil, "\(example)")
+    for text in ["\(example) is not required", "never \(example)", "we don't need \(example)"] {
+      let negated = try tree(rewritten(text).text())
+      #expect(negated["left_out"] != nil && negated["questions"] == nil, "\(text)")
+    }
   }
 
   /// The entries that code reads, with a standard form that is written by hand.
@@ -181,7 +188,7 @@ import YAMLDocument
   {
     let written = file(try spec(adding: tree(keys), at: self.keys(place)))
     let expected = try spec(adding: tree(standard), at: [])
-    let spelling = StandardSpelling(written, knowledge: try Session().knowledge(products: []))
+    let spelling = try StandardSpelling(written, knowledge: Session().knowledge(products: []))
     #expect(try leaves(tree(#require(spelling).file.standardFiles[0])) == leaves(expected))
     #expect(try results(written) == results(file(expected)))
   }

@@ -30,7 +30,7 @@ extension Initialize {
         help: "rewrite one part of the system at a time")
     }
     guard var draft = rewritten, !problems.contains(where: { $0.severity == .error }) else {
-      throw DiagnosticError(Confusables.explaining(problems, in: file))
+      throw DiagnosticError(Secrets.masking(Confusables.explaining(problems, in: file), in: file))
     }
     if try session.validate([file]).spec?.spellings.isEmpty == true { return text }
     guard draft.errors.isEmpty else {

@@ -10,8 +10,9 @@ struct Initialize: ParsableCommand {
     commandName: "init",
     abstract: "Writes a first spec, from your answers, a draft, blueprints or an example.",
     discussion: """
-      With no name and no --output, lists the blueprints and the examples. With --output, it asks its \
-      questions on a terminal. Elsewhere it writes them into the spec, or with no name writes 'minimal'.
+      On a terminal, plain init offers an interview that writes system.yaml. Elsewhere it lists the \
+      blueprints and the examples. With --output, it asks its questions on a terminal. Elsewhere it \
+      writes them into the spec, or with no name writes 'minimal'.
       """)
 
   @Argument(
@@ -52,7 +53,7 @@ struct Initialize: ParsableCommand {
 
     """
 
-  func run() throws {
+  mutating func run() throws {
     common.apply()
     if !from.isEmpty {
       guard names.isEmpty else {
@@ -61,7 +62,16 @@ struct Initialize: ParsableCommand {
       return try write(try rewrittenDraft() ?? deploymentSpec())
     }
     let session = try common.session()
-    if names.isEmpty, try mayAsk() { return try write(try Interview(session: session).newSpec()) }
+    let (interview, usual) = (Interview(session: session), "system.yaml")
+    if names.isEmpty, output == nil, !noInput, (0...2).allSatisfy(Terminal.isTTY),
+      force || !Files.exists(usual),
+      interview.isWanted(for: usual)
+    {
+      output = usual
+    }
+    if names.isEmpty, let output, try mayAsk() {
+      return try write(try interview.newSpec(for: output))
+    }
     guard let first = names.first ?? output.map({ _ in "minimal" }) else {
       return Terminal.printText(Self.listing(try session.blueprints.all()))
     }
@@ -83,7 +93,7 @@ struct Initialize: ParsableCommand {
           ?? "expected one of " + all.joined(separator: ", "))
     }
     var starter = StarterSpec(blueprints)
-    if try mayAsk() { Interview(session: session).ask(&starter) }
+    if try mayAsk() { interview.ask(&starter) }
     try write(starter.text)
   }
 

@@ -1,4 +1,3 @@
-import YAMLDocument
 import Drafts
 import Blueprints
 import DSDesignKit
@@ -41,34 +40,64 @@ struct Interview {
     if !isContinued {
       say("Type an answer, or press Return to accept the suggestion. '-' leaves a question open.")
     }
-    while let question = draft.nextQuestion() {
-      guard let answer = answer(to: question.text, prompt: "[\(question.suggestion)]") else {
-        return
-      }
+    while let question = draft.nextQuestion(), let answer = answer(to: question) {
       if answer == "-" {
         draft.skip()
-      } else if let problem = draft.answer(answer.isEmpty ? question.suggestion : answer) {
+      } else if let problem = draft.answer(answer) {
         say("That is not valid: \(problem).")
       }
     }
   }
 
-  /// Builds a draft from the opening questions, asks its follow-up questions, and returns the spec.
-  func newSpec() throws(DiagnosticError) -> String {
+  /// Asks whether the user wants the interview, and not the list of blueprints and examples.
+  func isWanted(for file: String) -> Bool {
+    let menu = """
+      How do you want to start?
+      1. Answer about ten questions on your system, and write \(file).
+      2. List the blueprints and examples.
+      """
+    while let answer = answer(to: menu, prompt: "[1]") {
+      if ["", "1", "2"].contains(answer) { return answer != "2" }
+    }
+    return false
+  }
+
+  /// Asks the opening questions and those that follow from them. Returns the spec once the user has
+  /// seen it.
+  func newSpec(for file: String) throws(DiagnosticError) -> String {
     Terminal.flush()
     say("Type an answer, or press Return to accept the suggestion. '-' skips a question.")
-    var entries: YAMLValue = [:]
-    for (key, question, suggestion) in DraftVocabulary.shared.opening {
-      guard let answer = answer(to: question, prompt: "[\(suggestion)]") else { break }
-      if answer != "-" { entries[key] = .text(answer.isEmpty ? suggestion : answer) }
+    let folder = Repository.resolved(Files.folder(of: file))?.split(separator: "/").last
+    var opening = try session.opening(name: String(folder ?? "system"))
+    while let question = opening.next, let answer = answer(to: question) {
+      if answer == "-" {
+        opening.skip()
+      } else if let problem = opening.answer(answer) {
+        say("That is not valid: \(problem).")
+      }
     }
-    guard var draft = session.rewrite(SourceFile(name: "system", text: YAMLText.flow(entries))),
-      draft.errors.isEmpty
-    else {
+    guard var draft = opening.rewritten, draft.errors.isEmpty else {
       throw DiagnosticError("a spec needs an operation, so nothing was written", file: "init")
     }
     ask(&draft, isContinued: true)
+    let lines = draft.outline(width: width - 2).map { "  \($0)\n" }.joined()
+    Terminal.printError(Terminal.sanitized("\nThis is what dsdesign understood:\n\n" + lines))
+    guard
+      answer(to: "Write it to \(file) (yes or no)?", prompt: "[yes]")?.lowercased().hasPrefix("n")
+        != true
+    else {
+      throw DiagnosticError("nothing was written", file: "init")
+    }
     return draft.text()
+  }
+
+  private var width: Int { Terminal.size(of: 2)?.columns ?? 100 }
+
+  /// Asks a question of a draft. An empty answer is its suggestion.
+  private func answer(to question: DraftQuestion) -> String? {
+    answer(to: question.text, prompt: "[\(question.suggestion)]").map {
+      $0.isEmpty ? question.suggestion : $0
+    }
   }
 
   /// Asks a question and reads the answer; `nil` at the end of the input.
@@ -88,7 +117,6 @@ struct Interview {
   }
 
   private func say(_ text: String) {
-    let width = Terminal.size(of: 2)?.columns ?? 100
     let paragraphs = text.split(separator: "\n", omittingEmptySubsequences: false)
     let lines = paragraphs.flatMap {
       $0.isEmpty ? [""] : Text.wrapped(String($0), width: width, first: "", rest: "")

@@ -20,6 +20,9 @@ struct LinkChecks {
     for item in description.data.entries where !item.value.derivedFrom.isEmpty {
       checks.check(item, &reader)
     }
+    for item in description.data.entries where item.value.stores.count > 1 {
+      checks.checkExpiry(of: item.value, &reader)
+    }
     checks.checkOrder(&reader)
     checks.checkDerivations(&reader)
     LifecycleChecks(description: description).check(reportingTo: &reader)
@@ -73,6 +76,22 @@ struct LinkChecks {
         "`when` has no effect with `via: \(via.rawValue)`", at: when.keySpan,
         help: "the event is part of the commit; remove `when`")
     }
+  }
+
+  /// Reports the alias `ttl` on an item with a cache, whose entries it may be meant for.
+  private func checkExpiry(of item: DataItem, _ reader: inout DescriptionReader) {
+    guard let expiry = item.expiresAfter,
+      reader.file.text(of: expiry.keySpan).lowercased() == "ttl",
+      let cache = item.stores.values.dropFirst().map(\.text).first(where: {
+        let store = description.stores[$0]?.value
+        return store?.cache != nil || store?.roles?.value.all.contains(.cache) == true
+      })
+    else { return }
+    let time = reader.file.text(of: expiry.span)
+    reader.report(
+      "`ttl` has two meanings on an item with a cache", at: expiry.keySpan, label: "ambiguous",
+      help: "write `cache: {ttl: \(time)}` on the store `\(cache)` if its copies expire, "
+        + "or `expires_after: \(time)` if the data itself is deleted")
   }
 
   /// Reports a cycle of `not_before` and `not_after`, in which no operation could start.

@@ -88,7 +88,6 @@ near:
   peak_rate: rps qps throughput load
   do: name
   duration: takes
-  attempts: max count max-retries
   engineers: size
   staleness: freshness
   users: devices clients customers
@@ -129,23 +128,18 @@ advice:
     say: "omit it to have the replicas proposed; a store that you already run has its own count: `stores: {db: {product: sql, replicas: 3}}`"
   - {for: description.version, say: "the version of the format is `dsdesign: 1`, so remove this key"}
   - {for: operation.external, say: "a third party is a service, and not an operation: `services: {NAME: {external: true}}`"}
+  - for: retry-policy.times retry-policy.max retry-policy.count retry-policy.max-retries retry-policy.limit
+    say: "write `attempts: N` if the number includes the first attempt, or else just `retries: N`"
+  - for: operation.rate-limit operation.min-rate
+    say: "`rate` is the load at peak; a limit that is enforced is `load_shedding: true`, or `rate_limit` on a service that is called"
+  - {for: service.type service.kind, say: "a third party has `external: true`, and an old system `legacy: true`; to keep it as a note, write `x-type`"}
+  - {for: coordination.timeout, say: "the time after which the lock expires is `lease: {ttl: 30s}`; the wait for it is not analyzed"}
   - for: step.timeout
     say: to limit the wait for its call, set `call_timeout` on the operation; `timeout` there is how long its own callers wait
   - for: service.timeout
     say: to limit the wait for this service, set `call_timeout` on the operations that call it; for its failover, set `failover.timeout`
 
 # Part 3: spellings. `analyze` reads one that has one meaning, with a warning, and `init --from` also asks about the others.
-
-# The questions of `dsdesign init -o FILE`, by the key of a draft that takes the answer.
-opening:
-  name: {ask: "What is the system called?", suggest: My system}
-  operations: {ask: "What are its main operations? Separate them with commas.", suggest: "place-order, view-order"}
-  regions: {ask: "In which regions does it run?", suggest: main}
-  zones_per_region: {ask: "How many zones does each region have?", suggest: "3"}
-  consistency: {ask: "Which consistency does it need: linearizable, strict-serializable, causal or eventual?", suggest: linearizable}
-  on_partition: {ask: "In a network partition, may requests fail (refuse), or must they go on (continue)?", suggest: refuse}
-  survive: {ask: "Which failure must it survive: node, zone or region?", suggest: zone}
-  latency_p99: {ask: "How long may a request take, at p99?", suggest: 500ms}
 
 # Top-level keys whose contents are top-level too.
 wrappers: system spec metadata service app application project design architecture meta info
@@ -170,13 +164,32 @@ nodes:
   leader: primary leader master primary-db
   follower: replica replicas read-replica read-replicas follower followers secondary secondaries standby slave slaves
 
-# Keys that only group others, and words that add nothing to a key.
+# Keys that only group others.
 groups: >-
   requirements disaster-recovery dr recovery performance reliability resilience scale scalability load traffic workload
-  cloud capacity slo slos sla non-functional functional targets guarantees server cluster network config settings model
-filler: >-
-  max maximum min minimum target targets slo sla required requirement requires default level model expected peak desired bound
-  limit objective acceptable allowed num number of count total requests request guarantee operation
+  cloud capacity slo slos sla non-functional functional targets guarantees cluster config settings model
+# Longer spellings of a key, with `*` for the key. An entry of `keys` lists the sets that keep its meaning.
+forms:
+  goal: >-
+    target-* *-target *-targets required-* *-required requires-* must-* *-requirement desired-* expected-* *-objective *-slo slo-* *-sla
+    sla-* *-guarantee default-* *-default
+  kind: "*-level *-model default-*-level required-*-level operation-*"
+  at-most: >-
+    max-* maximum-* *-max *-limit *-bound acceptable-* allowed-* *-allowed *-acceptable max-acceptable-* maximum-acceptable-*
+    max-allowed-* max-*-allowed
+  at-least: min-* minimum-*
+  request: request-* max-request-* operation-*
+  count: num-* number-of-* *-count total-*
+  peak: >-
+    peak-* *-peak max-* maximum-* expected-peak-* peak-expected-* target-peak-* total-* request-* requests-* *-requests
+    peak-request-* peak-requests-* expected-requests-*
+# The words that can precede a value, if its key has that set of forms.
+bounds:
+  at-most: ["<", "<=", ≤, under, below, within, max, at most, less than, up to, "~", about]
+  at-least: [">", ">=", ≥, at least, "~", about]
+  peak: ["<", "<=", ≤, ">", ">=", ≥, under, max, at most, at least, up to, "~", about]
+# The units that a key can end in, by the `quantity` of its entry.
+quantities: {time: ms s min h d y, rate: /s /min, size: GB TB, share: "%"}
 units:
   ms: ms millis milliseconds
   s: s sec secs second seconds
@@ -204,13 +217,18 @@ verbs:
   write: put set write create add post send submit place upload save insert record register publish append ingest mark
   read-write: update edit change reserve book claim transfer increment incr acquire assign cancel confirm
   delete: delete remove
-# The verbs of a step in prose, such as "orders publishes to the queue".
+# The verbs of an answer about an operation, and of a step in prose, such as "orders publishes to the queue".
 actions:
   reads: read reads query queries load loads
-  writes: write writes insert inserts update updates save saves persist persists
+  writes: write writes insert inserts save saves persist persists create creates
+  updates: update updates
+  deletes: delete deletes
+  appends: append appends
+  increments: increment increments
   publishes: publish publishes enqueue enqueues emit emits produce produces
   consumes: consume consumes dequeue dequeues
   calls: call calls invoke invokes
+articles: a an the its their to from into
 transactions: transaction transactional txn
 clouds: {aws: aws amazon, gcp: gcp google google-cloud, azure: azure microsoft-azure}
 
@@ -220,46 +238,34 @@ invariants:
   unique: unique sold-twice booked-twice double-booking double-booked double-book duplicate-names spent-twice
   non-negative: negative overdraft overdrawn oversell oversold overselling below-zero
 
-# Requirements in prose. A clause matches in lower case, with spaces between its words, unless it has a `hedge`. If it has
-# a word that is neither `plain` nor in the pattern, the rewriter asks which operations it is about.
-hedges: not-required no-need need-not not-need not-needed not-necessary optional nice-to may acceptable ok okay fine except
-plain: >-
-  a an the must should shall has have to be is are of for in on at by with under below within less than least most all any every
-  always no not one single whole entire full system service request requests operations time times we it even if when during
-  keep keeps working work stay stays remain available up requirements requirement functional non true yes required and data
-  ever guaranteed guarantee target cannot can never their own user users client clients see once response acknowledged
+# Requirements in prose, for which a question suggests a line. A clause matches in lower case, with spaces between its
+# words. `<time>` is anything that starts like a duration. Nothing is suggested if the rest of the clause has a `hedge`.
+hedges: no not never cannot t without neither nor optional nice may acceptable ok okay fine except unless unnecessary
 phrases:
-  - {match: '(\d+(?:\.\d+)?) ?% (?:uptime|availability|available)', write: {requirements.availability: $1%}, example: 99.95% uptime}
-  - {match: '(?:uptime|availability)\D{0,20}(\d+(?:\.\d+)?) ?%', write: {requirements.availability: $1%}, example: availability of at least 99.9%}
-  - match: '\b(p\d\d(?:\.\d+)?)\b(?: latency)?\D{0,30}(\d+(?:\.\d+)?) ?(ms|s)\b'
-    write: {requirements.latency: {$1: $2$3}}
-    example: p99 latency under 100ms
-  - {match: '(?:latency\D{0,20})?(\d+(?:\.\d+)?) ?(ms|s) (?:at )?(p\d\d(?:\.\d+)?)\b', write: {requirements.latency: {$3: $1$2}}, example: 200 ms at p95}
-  - match: '(?:surviv|tolerat|withstand|keep|stay|remain)\w*\b.*\b(?:region|regional|datacenter|data center)s?\b.*(?:down|fail|outage|loss|lost)\w*|(?:survive|tolerate|withstand)s? (?:the )?(?:loss|failure|outage|losing) .*\b(?:region|datacenter|data center)\b'
+  - {match: '([\d.]+ ?%) (?:uptime|availability|available)', write: {requirements.availability: $1}, example: 99.95% uptime}
+  - {match: '(?:uptime|availability)\D{0,20}([\d.]+ ?%)', write: {requirements.availability: $1}, example: availability of at least 99.9%}
+  - {match: '\b(p\d\d(?:\.\d+)?)\b\D{0,40}(<time>)', write: {requirements.latency: {$1: $2}}, example: p99 latency under 100ms}
+  - {match: '(<time>) (?:at )?(p\d\d(?:\.\d+)?)\b', write: {requirements.latency: {$2: $1}}, example: 200 ms at p95}
+  - match: '(?:surviv|tolera|withstand|keep\w* working|stay\w* up|remain\w* available).*\b(?:region|regional|datacenter|data center)s?\b'
     write: {requirements.survive: region}
-    plain: goes go survives tolerates failure failures fails
     example: must keep working if one region goes down
-  - match: '(?:surviv|tolerat|withstand|keep|stay|remain|toleran)\w*\b.*\b(?:zone|az)s?\b.*(?:down|fail|outage|loss|lost)\w*|(?:survive|tolerate|withstand)s? (?:the )?(?:loss|failure|outage|losing) .*\b(?:zone|az)\b'
+  - match: '(?:surviv|tolera|withstand|keep\w* working|stay\w* up|remain\w* available).*\b(?:zone|az)s?\b'
     write: {requirements.survive: zone}
-    plain: goes go survives tolerates failure failures fails availability fault tolerance
     example: survive the loss of a zone
-  - match: '(?:survive|tolerate|withstand)s? (?:the )?(?:(?:loss|failure|crash) of )?(?:a|any|one|1)(?: single)? (?:node|server|machine)\b|(?:keep|stay|remain)\w*\b.*\b(?:a|any|one) (?:node|server|machine)\b.*(?:down|fail|crash)\w*'
+  - match: '(?:surviv|tolera|withstand|keep\w* working|stay\w* up|remain\w* available).*\b(?:a|any|one|1|single) (?:node|server|machine)\b'
     write: {requirements.survive: node}
-    plain: failure failing fails crash crashing crashes going goes down
     example: tolerate a single node failure
-  - match: '\b(?:no|zero) (?:\w+ )?(?:loss|lost)\b|\b(?:never|not|cannot) (?:be )?(?:lose|lost)\b|\bno \w+ (?:is |are |be |ever )+lost\b'
+  - match: '\b(?:no|zero) (?:\w+ )?(?:loss|lost)\b|\b(?:never|not|cannot) (?:be )?(?:lose|lost)\b|\bno (?:\w+ ){1,2}(?:is |are |be |ever |may |must |can )+lost\b'
     write: {requirements.data_loss: none}
-    plain: durability durable write writes
-    example: no data loss
-  - match: '\bexactly once\b|\b(?:never|not|no)\b.*\b(?:charged|charge|processed|paid|billed|executed|run|sent) twice\b|\bno (?:double|duplicate) (?:charg|pay|bill|process)\w*'
+    example: no event may be lost
+  - match: '\bexactly once\b|\b(?:never|not|no) (?:(?!never|not|no )\w+ ){0,4}(?:charged|charge|processed|paid|billed|executed|run|sent) twice\b|\bno (?:double|duplicate) (?:charg|pay|bill|process)'
     write: {requirements.exactly_once: "true"}
-    plain: delivery processing semantics
     example: never charged twice
-  - {match: '\bread your (?:own )?writes\b|\bsee their own \w+', write: {requirements.session: [read-your-writes]}, plain: consistency right away immediately, example: read your writes}
-  - {match: '\b(?:strong|strongly) consisten(?:cy|t)\b|\blinearizable\b', write: {requirements.consistency: linearizable}, plain: consistency consistent, example: strong consistency}
-  - {match: '\b(?:eventual|eventually) consisten(?:cy|t)\b', write: {requirements.consistency: eventual}, plain: consistency consistent, example: eventually consistent}
-  - {match: '\brpo\D{0,15}(\d+) ?(s|min|m|h)\w*', write: {requirements.data_loss: $1$2}, plain: seconds minutes hour hours, example: RPO of 5 minutes}
-  - {match: '\brto\D{0,15}(\d+) ?(s|min|m|h)\w*', write: {requirements.recovery_time: $1$2}, plain: seconds minutes hour hours, example: RTO under 1 hour}
+  - {match: '\bread your (?:own )?writes\b|\bsee their own\b', write: {requirements.session: [read-your-writes]}, example: read your writes}
+  - {match: '\bstrong(?:ly)? consisten\w+|\blinearizable\b', write: {requirements.consistency: linearizable}, example: strong consistency}
+  - {match: '\beventual(?:ly)? consisten\w+', write: {requirements.consistency: eventual}, example: eventually consistent}
+  - {match: '\brpo\D{0,15}(<time>)', write: {requirements.data_loss: $1}, example: RPO of 5 minutes}
+  - {match: '\brto\D{0,15}(<time>)', write: {requirements.recovery_time: $1}, example: RTO under 1 h 30 min}
   - {match: '\b(?:only|exactly|at most) one (?:active )?(?:leader|scheduler|instance|worker)\b|\bno split brain\b|\bsplit brain never\b', as: leader, example: only one leader at a time}
 
 # The requirements that a fact under `left_out` can affect, by a word of its keys. Any other fact can affect them all.
@@ -272,7 +278,10 @@ affects:
   latency availability deadline budget: eviction bandwidth cpu memory autoscaling ratio payload compression
 
 # in       The parts of a spec in which the keys have this meaning: `general` outside any named entry, or a kind of record.
-# from     The keys, without filler, unit, percentile and side. Nested keys are joined.
+# from     The keys. Nested keys are joined.
+# forms    The sets of longer spellings of those keys.
+# quantity The kind of unit that the keys can end in. A latency can also have a percentile, and a requirement or a rate a side.
+# nouns    The words that can follow a value, besides the name of the key.
 # to       The key of the spec, from the same entry. `*.KEY` is a key of data items, for which the rewriter asks. A list
 #          gives several meanings.
 # as       The code that reads the value, if no single key takes it. `part` tells it which figure this is.
@@ -290,14 +299,25 @@ keys:
     as: note
   - {in: general, from: kind type domain read-write-ratio, as: note}
   - {in: operation, from: path url route endpoint input inputs output outputs params parameters args returns, as: note}
-  - {in: service, from: type kind language port ports image framework, as: note}
-  - {in: store, from: name port ports host address replicates-from, as: note}
+  - {in: service, from: language port ports image framework, as: note}
+  - in: service
+    from: type kind
+    to: external
+    values:
+      external third-party 3rd-party external-api external-service third-party-api saas vendor: "true"
+      legacy: {legacy: "true"}
+      ? >-
+        internal service microservice api http grpc rest rest-api web web-server app app-server application backend frontend
+        stateless worker consumer producer job cron gateway api-gateway load-balancer proxy
+      : note
+  - {in: store, from: name port ports host address, as: note}
   - {in: data, from: fields schema attributes columns, as: note}
   - {in: general, from: name system system-name service-name app-name title service app application project, to: system.name, always: true}
 
   # Requirements
   - in: general operation
     from: consistency safety
+    forms: goal kind
     to: requirements.consistency
     values:
       strong strongly-consistent strong-consistency linearizability immediate: linearizable
@@ -309,11 +329,15 @@ keys:
     suggest: linearizable
   - in: general operation
     from: latency response-time latency-budget
+    forms: goal at-most request
+    quantity: time
     to: requirements.latency
     ask: How long may a request take, and at which percentile?
     suggest: p99 200ms
   - in: general operation
     from: availability avail high-availability uptime sla slo
+    forms: goal at-least
+    quantity: share
     to: requirements.availability
     values:
       three-nines 3-nines: 99.9%
@@ -322,32 +346,38 @@ keys:
       always always-on always-available: [{requirements.on_partition: continue}, 99.999%]
     ask: Which share of the requests must succeed?
     suggest: 99.9%
-  - {in: general operation, from: allow-stale stale-reads stale-ok, to: requirements.consistency, values: {true yes ok: eventual, false no: linearizable}}
+  - {in: general operation, from: allow-stale stale-reads stale-ok, to: requirements.consistency, values: {true yes ok: eventual, false no: linearizable}, forms: goal}
   - {in: operation, from: must-read-latest read-latest, to: requirements.consistency, values: {true yes: linearizable, false no: note}}
-  - {in: general operation, from: staleness freshness stale stale-ok staleness-ok lag, to: requirements.staleness, ask: "How old may a value be?", unit: s}
-  - {in: operation, from: rpo recovery-point data-loss durability, as: any-loss, always: true, values: &any-loss {acceptable tolerable tolerated allowed ok any best-effort: any}}
+  - {in: general operation, from: staleness freshness stale stale-ok staleness-ok, to: requirements.staleness, ask: "How old may a value be?", unit: s, forms: goal at-most, quantity: time}
+  - {in: operation, from: rpo recovery-point data-loss durability, as: any-loss, always: true, values: &any-loss {acceptable tolerable tolerated allowed ok any best-effort: any}, forms: goal}
   - in: general operation
     from: rpo recovery-point data-loss
+    forms: goal at-most
+    quantity: time
     to: requirements.data_loss
     always: true
-    values: {zero 0 0s: none}
+    values: {zero 0 0s no-loss no-data-loss zero-data-loss: none}
     ask: &loss How much acknowledged data may a disaster lose, as a time such as 5m, or none?
     unit: s
   - in: general operation
     from: durability durable
+    forms: goal kind
     to: requirements.data_loss
     values: {false no none off: note, true yes required durable no-loss no-data-loss zero-loss: {requirements.data_loss: none}}
     ask: *loss
     suggest: none
     confirm: true
-  - {in: general operation, from: rto recovery-time, to: requirements.recovery_time, ask: "How long may a recovery take?", unit: s}
+  - {in: general operation, from: rto recovery-time, to: requirements.recovery_time, ask: "How long may a recovery take?", unit: s, forms: goal at-most, quantity: time}
   - in: general operation
     from: failover-time failover
+    forms: goal at-most
+    quantity: time
     to: requirements.recovery_time
     ask: How long may a recovery from a failure take, if that is what it means?
     confirm: true
   - in: general operation
     from: on-partition partition-behavior partition-behaviour during-partition cap cap-preference cap-choice
+    forms: goal
     to: requirements.on_partition
     values: &stances
       ap available availability stay-available fail-open accept accept-writes: continue
@@ -356,6 +386,7 @@ keys:
     suggest: refuse
   - in: general operation
     from: partition-tolerance partition-tolerant partitions prefer preference
+    forms: goal
     to: requirements.on_partition
     values: *stances
     ask: *partition
@@ -369,10 +400,14 @@ keys:
     from: >-
       fault-tolerance tolerate-failures tolerated-failures failures-tolerated failure-tolerance node-failures faulty-nodes
       fault-tolerance-node-failures fault-tolerance-nodes tolerate-node-failures tolerate survive survives f
+    forms: goal kind at-most at-least count
+    nouns: node nodes failure failures node-failure node-failures
     to: requirements.tolerate_faults
     values:
       region regional region-failure region-outage regional-outage region-loss single-region-failure: {requirements.survive: region}
       zone az zone-failure az-failure zone-outage az-outage zone-loss single-az-failure single-zone-failure: {requirements.survive: zone}
+      loss-of-a-zone loss-of-one-zone loss-of-an-az loss-of-one-az: {requirements.survive: zone}
+      loss-of-a-region loss-of-one-region: {requirements.survive: region}
       node server machine node-failure node-crash single-node single-node-failure: {requirements.survive: node}
     ask: How many nodes may fail at the same time?
     suggest: "1"
@@ -384,20 +419,23 @@ keys:
     from: survive-zone-failure survive-az-failure survive-zone-outage fault-tolerance-zone-failure fault-tolerance-zone-failures
     to: requirements.survive
     values: {true yes 1: zone, false no 0: note}
-  - {in: general, from: byzantine fault-tolerance-byzantine byzantine-fault-tolerance byzantine-faults, to: requirements.byzantine}
+  - {in: general, from: byzantine fault-tolerance-byzantine byzantine-fault-tolerance byzantine-faults, to: requirements.byzantine, forms: goal}
   - {in: general, from: fault-model failure-model faults, to: requirements.byzantine, values: {byzantine: "true", crash crash-stop crash-recovery: "false"}}
-  - {in: general operation, from: isolation, to: requirements.consistency}
+  - {in: general operation, from: isolation, to: requirements.consistency, forms: goal kind}
   - {in: general operation, from: guarantees session-guarantees, to: requirements.session}
   - in: general operation
     from: transactional transaction atomic acid atomicity
+    forms: goal
     to: requirements.atomicity
     values: {true yes required atomic: all-or-nothing, false no: note}
   - in: general operation
     from: delivery delivery-semantics semantics processing
+    forms: goal
     to: requirements.exactly_once
     values: {exactly-once effectively-once: "true", at-least-once: {requirements.data_loss: none}}
   - in: general operation
     from: ordering order ordered
+    forms: goal
     to: requirements.ordering
     values:
       global total-order global-order: total
@@ -408,44 +446,60 @@ keys:
       fifo strict true: [per-key, total]
     ask: "Which order is that: per-key, causal or total?"
     suggest: per-key
-  - {in: general operation, from: read-your-writes, to: requirements.session, values: {true yes: read-your-writes, false no: note}}
-  - {in: general operation, from: monotonic-reads, to: requirements.session, values: {true yes: monotonic-reads, false no: note}}
+  - {in: general operation, from: no-data-loss zero-data-loss, to: requirements.data_loss, values: {true yes required: none, false no: note}}
+  - in: general operation
+    from: strong-consistency strongly-consistent linearizable
+    forms: goal
+    to: requirements.consistency
+    values: {true yes required: linearizable, false no: note}
+  - {in: general operation, from: eventual-consistency eventually-consistent, to: requirements.consistency, values: {true yes ok: eventual}}
+  - in: general operation
+    from: exactly-once-delivery exactly-once-processing exactly-once-semantics
+    to: requirements.exactly_once
+    values: {required: "true"}
+  - {in: general operation, from: read-your-writes read-your-own-writes, to: requirements.session, values: {true yes: read-your-writes, false no: note}, forms: goal}
+  - {in: general operation, from: monotonic-reads, to: requirements.session, values: {true yes: monotonic-reads, false no: note}, forms: goal}
   - {in: general operation, from: invariants invariant rules constraint, as: statement}
-  - {in: general, from: retention data-retention, to: "*.keep_for"}
+  - {in: general, from: retention data-retention, to: "*.keep_for", forms: goal at-least, quantity: time}
   - in: general operation topology store
     from: conflict-resolution conflicts on-conflict
     to: "*.conflict"
     values: &conflicts {newest-timestamp-wins latest-wins newest-wins latest-timestamp-wins timestamp: last-writer-wins, crdts: merge}
 
   # Load, team and constraints
-  - {in: operation, from: &rate rate qps rps tps throughput frequency volume, to: rate, ask: &peak "What is the peak rate, such as 100/s?", unit: /s}
-  - {in: general, from: *rate, to: system.scale.peak_rate, ask: *peak, unit: /s}
-  - {in: general, from: users, to: system.scale.users}
-  - {in: general, from: data-size data-volume dataset-size, to: system.scale.data_size}
-  - {in: general, from: team-size engineers team-engineers, to: team.engineers}
+  - {in: operation, from: &rate rate qps rps tps throughput min-throughput frequency, to: rate, ask: &peak "What is the peak rate, such as 100/s?", unit: /s, forms: goal peak, quantity: rate}
+  - {in: general, from: *rate, to: system.scale.peak_rate, ask: *peak, unit: /s, forms: goal peak, quantity: rate}
+  - {in: operation, from: requests-per-day daily-requests, to: per_day}
+  - {in: general, from: users, to: system.scale.users, forms: goal count peak}
+  - {in: general, from: data-size data-volume dataset-size, to: system.scale.data_size, forms: goal peak, quantity: size}
+  - {in: general, from: team-size engineers team-engineers, to: team.engineers, forms: count}
   - {in: team, from: size, to: engineers}
-  - {in: general, from: budget monthly-budget, to: constraints.budget, ask: "How many US dollars a month may it cost?"}
-  - {in: general, from: data-residency residency, to: constraints.residency, ask: "Which regions must the data not leave?"}
+  - {in: general, from: budget monthly-budget, to: constraints.budget, ask: "How many US dollars a month may it cost?", forms: goal at-most}
+  - {in: general, from: data-residency residency, to: constraints.residency, ask: "Which regions must the data not leave?", forms: goal}
 
   # Data
   - in: data
     from: class
     to: class
     values:
-      catalog catalogue product products post posts article articles page pages listing listings: content
-      user users profile profiles user-profile pii credential credentials: identity
-      location locations position positions sensor sensor-data timeseries time-series reading readings: telemetry
-      file files image images video videos attachment attachments: blob
-      billing invoice invoices wallet credits funds: money
-      setting settings preference: preferences
-      flag flags feature-flag feature-flags: configuration
-      index search-index: search
-      timeline: feed
-      seat seats ticket tickets: inventory
-      log event events event-log: {type: log}
-      queue job jobs task tasks general generic record records notification notifications: other
-      document documents doc: [collaborative-document, content]
+      catalog catalogue post posts article articles page pages listing listings: content
+      user users profile profiles user-profile credential credentials: identity
+      sensor sensor-data timeseries time-series: telemetry
+      image images video videos attachment attachments: blob
+      billing invoice invoices wallet funds: money
+      preference: preferences
+      feature-flag feature-flags: configuration
+      search-index: search
+      event-log: {type: log}
+      general generic: other
       account accounts: [identity, money]
+      credits position positions: [money, telemetry, other]
+      document documents doc file files: [collaborative-document, content, blob]
+      flag flags setting settings: [configuration, preferences]
+      location locations reading readings: [telemetry, other]
+      log event events timeline: [audit-log, telemetry, feed]
+      product products: [content, inventory]
+      seat seats ticket tickets: [inventory, booking, other]
   - in: data
     from: type
     to: type
@@ -453,7 +507,8 @@ keys:
       crdt: {conflict: merge}
       g-counter pn-counter: {type: counter, conflict: merge}
       or-set g-set: {type: set, conflict: merge}
-      list array text: sequence
+      list array: sequence
+      text: [register, sequence]
       append-only stream: log
   - in: data
     from: invariants rules constraint constraints
@@ -472,8 +527,8 @@ keys:
   - {in: data, from: unique, to: invariants, values: {true yes: unique, false no: note}}
   - {in: data, from: merge conflict resolution on-conflict, to: conflict, values: *conflicts}
   - {in: data, from: crdt, to: conflict, values: {true yes: merge, false no: note}}
-  - {in: data, from: retention, to: [keep_for, expires_after], ask: "Must it be kept that long, or is it deleted after that?"}
-  - {in: data, from: rpo data-loss loss, to: data_loss, values: *any-loss}
+  - {in: data, from: retention, to: [keep_for, expires_after], ask: "Must it be kept that long, or is it deleted after that?", quantity: time}
+  - {in: data, from: rpo data-loss loss, to: data_loss, values: *any-loss, forms: goal at-most, quantity: time}
   - {in: data, from: shard-key shard-by sharded-by partition-by partitioned-by, to: key}
   - {in: data, from: source derives-from fed-by fed-from, to: derived_from, example: notes}
   - {in: data, from: owned-by service, to: owner, example: api}
@@ -481,23 +536,23 @@ keys:
   - {in: data operation, from: cache cached-in cached-by caches, as: cache, example: memo}
 
   # Operations
-  - {in: operation, from: type kind access mode action rw, as: kind}
+  - {in: operation, from: type kind access mode action rw, as: kind, forms: kind}
   - {in: operation, from: rw ro read-write, as: flag, values: {rw read-write: read-write, ro: read}}
   - {in: operation, from: method http-method, as: method}
-  - {in: operation, from: entity entities data table tables resource resources touches collection target, as: items}
+  - {in: operation, from: entity entities data table tables resource resources touches collection, as: items}
   - {in: operation, from: database databases db store stores datastore datastores data-store data-stores storage, as: stores}
   - {in: operation, from: involves uses depends-on components services participants calls, as: parts, always: true}
-  - {in: operation, from: entrypoint entry-point handler handled-by runs-on component, as: service, example: api}
+  - {in: operation, from: entrypoint entry-point handled-by component, as: service, example: api}
   - {in: operation, from: read-from, to: reads_from, always: true, example: follower}
   - {in: topology general, from: reads-from read-from, as: read-source, example: nearest}
   - {in: operation, from: reads read-only readonly reads-from read-from, as: reads, always: true}
   - {in: operation, from: writes writes-to write-to updates, as: writes, always: true}
-  - {in: operation, from: steps then flow, as: steps, always: true}
+  - {in: operation, from: steps then flow, as: steps, always: true, example: [writes tags]}
   - {in: operation, from: publishes publish publishes-to enqueues, as: events, part: publishes, always: true, example: Saved}
   - {in: operation, from: consumes consume consumes-from listens-to subscribes-to, as: events, part: consumes, always: true, example: Saved}
-  - {in: operation, from: idempotent, as: idempotent, always: true}
-  - {in: operation, from: offline offline-support works-offline, as: offline}
-  - {in: operation, from: instances workers, as: instances, example: "2"}
+  - {in: operation, from: idempotent, as: idempotent, always: true, forms: goal}
+  - {in: operation, from: offline offline-support works-offline, as: offline, forms: goal}
+  - {in: operation, from: instances, as: instances, example: "2", forms: count}
   - {in: operation topology general, from: lock locks distributed-lock locking lease, as: lock, example: {store: memo, ttl: 30s}}
   - {in: topology general, from: leader-election election, as: lock, part: leader-election, example: {store: memo, ttl: 30s}}
   - {in: operation, from: guard, as: lock-guard, values: {lock distributed-lock mutex lease redis-lock: lock}}
@@ -508,7 +563,8 @@ keys:
       pessimistic pessimistic-lock pessimistic-locking for-update: row-lock
       conditional-write conditional-update lwt lightweight-transaction: compare-and-set
       unique: unique-index
-      check check-constraint: constraint
+      check-constraint: constraint
+      check: [constraint, none]
       etag versioning version-check: version
       transaction: [serializable, row-lock, none]
       atomic: [compare-and-set, {update: increment}]
@@ -520,11 +576,11 @@ keys:
   - {in: general operation topology, from: clients client-regions, as: clients}
   - {in: step, from: name action, to: do, example: pack}
   - {in: step, from: call, to: calls, example: api}
-  - {in: retry-policy, from: max times tries, to: attempts}
-  - {in: failover, from: mode, to: mode, values: {sentinel patroni election: automatic, operator human: manual}}
+  - {in: retry-policy, from: tries max-tries, to: attempts}
+  - {in: failover, from: mode, to: mode, values: {sentinel patroni election: automatic, human: manual, operator: [manual, automatic]}}
   - {in: failover, from: fencing, to: fencing, values: {fencing-token epoch: token, true: [stonith, token, lease]}}
-  - {in: coordination, from: ttl lease-ttl lease-time lease-duration timeout expiry, to: lease.ttl}
-  - {in: coordination, from: renew renew-every renew-interval heartbeat, to: lease.renew_every}
+  - {in: coordination, from: ttl lease-ttl lease-time lease-duration expiry, to: lease.ttl, quantity: time}
+  - {in: coordination, from: renew renew-every renew-interval heartbeat, to: lease.renew_every, quantity: time}
   - {in: coordination, from: fencing fencing-token fencing-tokens, to: fencing, values: {true yes fencing-token: token}}
   - {in: coordination, from: store backend type engine provider via using, as: lock-store, always: true, example: memo}
 
@@ -532,23 +588,27 @@ keys:
   - in: topology general
     from: regions region datacenters datacenter data-centers dcs dc sites locations replica-regions secondary-regions secondary-region secondary
       backup-region dr-region
+    forms: count
     as: regions
     always: true
   - {in: topology general, from: primary-region primary leader-region home-region, as: primary}
   - {in: region, from: primary role leader, as: primary, values: {true primary leader: primary, false secondary standby replica backup dr follower: note}}
   - in: topology general region
     from: zones availability-zones azs zones-per-region azs-per-region availability-zones-per-region
+    forms: count
     as: zones
     always: true
   - {in: topology general, from: provider cloud cloud-provider, as: cloud, example: aws}
   - {in: topology, from: clock-sync clocks clock time-sync, to: clocks}
-  - {in: topology, from: clock-skew clock-offset, to: clocks.max_offset}
+  - {in: topology, from: clock-skew clock-offset, to: clocks.max_offset, forms: at-most, quantity: time}
   - in: topology
     from: >-
       latency links latencies inter-dc-latency inter-region-latency cross-region-latency network-latency network-inter-region-latency
       network-cross-region-latency network-links latency-between-regions
+    forms: at-most
+    quantity: time
     as: links
-  - {in: topology, from: rtt round-trip inter-region-rtt cross-region-rtt network-rtt network-inter-region-rtt network-cross-region-rtt, as: round-trip}
+  - {in: topology, from: rtt round-trip inter-region-rtt cross-region-rtt network-rtt network-inter-region-rtt network-cross-region-rtt, as: round-trip, forms: at-most, quantity: time}
   - {in: topology general, from: connections edges, as: connections}
 
   # Stores
@@ -556,14 +616,15 @@ keys:
   - {in: store, from: ttl expiry expires-after, as: ttl, example: 5m}
   - {in: store, from: role, to: role, values: {index: search-index, lock locks: coordination}}
   - {in: store, from: invalidation, to: cache.invalidation}
-  - {in: store, from: hit-ratio hit-rate, to: cache.hit_ratio}
+  - {in: store, from: hit-ratio hit-rate, to: cache.hit_ratio, forms: goal, quantity: share}
   - {in: store, from: retention, setting: retention.ms MessageRetentionPeriod message_retention_duration, example: 7d}
-  - {in: store, from: shard shard-count partition partition-count, to: shards}
+  - {in: store, from: shards shard partitions partition, to: shards, forms: count}
   - {in: store, from: automatic-failover auto-failover, to: failover.mode, values: {true yes: automatic, false no: manual}}
-  - {in: &layout topology general region store, from: nodes node servers brokers members cluster-size instances, as: layout, part: nodes}
+  - {in: &layout topology general region store, from: nodes node servers brokers members cluster-size, as: layout, part: nodes, forms: count}
+  - {in: store, from: instances, as: layout, part: nodes, forms: count}
   - {in: *layout, from: nodes-per-region servers-per-region replicas-per-region, as: layout, part: per-region}
-  - {in: *layout, from: replicas replication-factor factor rf copies replicas-per-shard replication-replicas replication-n n quorum-n, as: layout, part: copies, always: true}
-  - {in: *layout, from: read-replicas followers standbys standby secondaries replication-followers, as: layout, part: followers}
+  - {in: *layout, from: replicas replication-factor factor rf copies replicas-per-shard replication-replicas replication-n n quorum-n, as: layout, part: copies, always: true, forms: count}
+  - {in: *layout, from: read-replicas followers standbys standby secondaries replication-followers, as: layout, part: followers, forms: count}
   - {in: store, from: primary primaries leader leaders master writer, as: layout, part: leader}
   - {in: store, from: regions region zones zone datacenters, as: layout, part: places}
   - {in: *layout, from: read-quorum quorum-read quorum-r r replication-read-quorum replication-r replication-quorum-read, as: layout, part: read}
@@ -579,6 +640,9 @@ keys:
       ? leader-follower primary-replica primary-secondary primary-backup primary-standby master-slave master-replica single-leader replica-set
       : leader
       leaderless dynamo dynamo-style: quorum
+      async-replication asynchronous-replication: async
+      sync-replication synchronous-replication: sync
+      raft-consensus: raft
       multi-paxos: paxos
       pbft: bft
       multi-region single-region cluster clustered: note
@@ -586,7 +650,9 @@ keys:
   - {in: store, from: global-tables global-table, as: layout, part: mode, values: {true yes: multi-leader}}
 
   # Services
-  - {in: service, from: replicas nodes count, to: instances}
+  - {in: service, from: replicas instances nodes count, to: instances, forms: count}
+  - {in: service, from: min-replicas min-instances minimum-replicas minimum-instances, to: instances.min}
+  - {in: service, from: max-replicas max-instances maximum-replicas maximum-instances, to: instances.max}
   - {in: service, from: region regions, to: runs_in, example: eu}
   - {in: service, from: third-party, to: external}
   - {in: service, from: calls uses database db store datastore storage cache queue, as: dependencies}
