@@ -16,6 +16,11 @@ extension Graph {
       || !databases.isEmpty && databases.allSatisfy(\.isBare)
   }
 
+  /// Whether the spec is unbuilt and declares no steps or guards, so that advice takes the place of fixes.
+  package var awaitsProtocols: Bool {
+    isUnbuilt && operations.allSatisfy { $0.value.steps.isEmpty && $0.value.guardKind == nil }
+  }
+
   /// The stores that no data item, event, lock or component uses. There are none if the spec has no data.
   package var unusedStores: [StoreNode] {
     data.isEmpty

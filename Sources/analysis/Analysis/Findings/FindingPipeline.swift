@@ -79,7 +79,9 @@ struct FindingPipeline {
     -> [RequirementResult]
   {
     let violations = verification.findings(
-      given: described, searchesFixes: options.depth == .full && options.remediesPerRule > 0)
+      given: described,
+      searchesFixes: options.depth == .full && options.remediesPerRule > 0
+        && !facts.graph.awaitsProtocols)
     let all = stage.merging(violations, into: ruleFindings)
     var rated = locks.rated(filter.withoutRedundant(all, rules: knowledge.findings).found)
     var results = checked
