@@ -37,7 +37,8 @@
     copies_reference_data:
       means: It must not wait for that region, and need not see the latest values.
       is:
-        - size(operation.writes) > 0 && !operation.strong && !operation.causal && !operation.session && !finite(operation.staleness)
+        - size(operation.writes) > 0 && !operation.strong && !operation.causal && !operation.session
+        - "!finite(operation.staleness) || operation.continues && operation.staleness > 0.0"
         - (operation.continues || size(operation.near_regions) == 0 || operation.writes.all(i, !i.has_current_value))
         - size(operation.entries) > 1 && size(operation.reference_data) > 0 && !operation.copy_barred && size(operation.led_groups) == 0
         - operation.reference_data.all(i, i.class != 'coordination')

@@ -145,6 +145,22 @@ struct AdviceCases {
     consortium, ship, controller, quotas,
     spec("operations: {idle: {}}"),
     spec(
+      """
+      services: {tips: {external: true, read_only: true, availability: 99%}}
+      data: {rows: {}}
+      operations: {show: {reads: [rows], calls: [tips], optional: [tips], requirements: {availability: 99.9%}}}
+      """),
+    spec(
+      "constraints: {forbidden: [mysql]}\ndata: {rows: {}}\noperations: {add: {writes: [rows]}}"),
+    spec(
+      regions: threeRegions,
+      """
+      data: {usage: {class: counter, type: counter}, limits: {class: configuration}}
+      operations:
+        admit: {reads: [usage, limits], writes: [usage], requirements: {on_partition: continue, staleness: 10s, latency: {p99: 10ms}}}
+        set: {writes: [limits], from: [us]}
+      """),
+    spec(
       "data: {rows: {states: [open, closed]}}\noperations: {edit: {writes: {rows: {from: open}}}}"),
   ]
 
