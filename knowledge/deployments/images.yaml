@@ -213,7 +213,7 @@ mappings:
               redis: {image: "redis:7"}
               worker: {image: shop, volumes: ["./shop.yml:/shop.yml"]}
           shop.yml: "redis: {address: redis:6379}"
-        finds: [unflushed-writes]
+        finds: [anonymous-volume]
       - files:
           compose.yaml: |
             services:
