@@ -630,10 +630,10 @@ archetypes:
       - <<: *replication-group
         product: valkey
         store: *elasticache
-        layouts: {one-region: {settings: {AutomaticFailoverEnabled: true, MultiAZEnabled: true, Durability: sync}}}
+        layouts: {one-region: {settings: {AutomaticFailoverEnabled: true, MultiAZEnabled: true, cluster-enabled: "yes", Durability: sync}}}
         called: {one-region: a cluster with synchronous durability}
         sources: [{cite: elasticache-durability-change}]
-        terms: {all: {upgrade: "This needs Valkey 9.0 or later and TLS, and replaces the cluster's nodes."}}
+        terms: {all: {upgrade: "This needs Valkey 9.0 or later, cluster mode and TLS, and replaces the cluster's nodes."}}
   cdn:
     role: cache
     products:

@@ -22,6 +22,7 @@ settings:
     also: [redundancy]
     meaning: How many replicas of the data and the log are kept, and across which failure domains.
     default: single
+    assumed: The redundancy mode is not specified
     values: [single, double, triple, three_data_hall, three_datacenter]
     cost: more replicas of all data, and more machines that must be up
     how: "run `configure VALUE` in fdbcli"

@@ -99,6 +99,7 @@ profiles:
   - when:
       - store.settings['service'] == 'elasticache' && store.settings['Durability'] == 'sync'
       - "!known(store.version) || version_at_least(store.version, '9.0')"
+      - store.settings['cluster-enabled'] == 'yes' && store.nodes != 1
       - store.settings['messaging'] != 'pub-sub' && store.region_count <= 1
     set: {reads: linearizable, writes: linearizable, isolation: serializable, replication: sync, flush: each-write,
       loses_acknowledged: "no", minority_writes: refuse, keeps_remote_copy: "true", restart_empties: "false"}
@@ -110,6 +111,12 @@ refuses:
       - store.settings['service'] != 'elasticache' || !version_at_least(store.version, '9.0')
     what: Durability exists only in ElastiCache for Valkey 9.0 and later
     instead: Run {store.name} as `elasticache-valkey` 9.0 or later, or remove the setting.
+    sources: [{cite: elasticache-durable}]
+  - when:
+      - store.settings['service'] == 'elasticache' && store.settings['Durability'] in ['sync', 'async']
+      - store.settings['cluster-enabled'] != 'yes' || store.nodes == 1
+    what: Durability needs cluster mode, and a replica for each shard
+    instead: Enable cluster mode on {store.name}, and give each shard a replica in another zone.
     sources: [{cite: elasticache-durable}]
 snippets:
   - settings: [appendonly, appendfsync, save, maxmemory-policy, replica-serve-stale-data, no-appendfsync-on-rewrite,

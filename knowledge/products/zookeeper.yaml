@@ -102,7 +102,7 @@ tuning: [dataDir, dataLogDir, clientPort, snapCount, preAllocSize, autopurge.sna
   jute.maxbuffer, 4lw.commands.whitelist]
 limits:
   item_size:
-    - value: 1MiB
+    - value: 1023KiB
       note: "`jute.maxbuffer`"
       sources: [{cite: zk-admin}]
 profiles:

@@ -122,7 +122,8 @@ struct DocumentedBehaviorTests {
   @Test(arguments: [
     ("elasticsearch:6.8", "discovery.zen.minimum_master_nodes", "2", "3", "survive: zone"),
     (
-      "elasticache-valkey:9.0", "maxmemory-policy: noeviction, Durability", "sync", "async",
+      "elasticache-valkey:9.0", "cluster-enabled: 'yes', maxmemory-policy: noeviction, Durability",
+      "sync", "async",
       "data_loss: none"
     ),
     ("aurora-mysql:8.0", "innodb_flush_log_at_trx_commit", "2", "0", "data_loss: none"),

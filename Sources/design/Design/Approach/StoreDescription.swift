@@ -112,9 +112,10 @@ struct StoreDescription {
         "\(name) \(verb) in \(codes(store.nodes.regions) ?? ""), where its provider places the replicas."
     }
     if isSingleCopy {
+      let isDefault = store.product != nil && store.value.settings == nil
       return all.count == 1
         ? "\(name) is one node \(location(all)), with no failover."
-        : "\(name) has \(all.count) nodes \(location(all)), but keeps each item on only one."
+        : "\(name) has \(all.count) nodes \(location(all)), but \(isDefault ? "is assumed to keep" : "keeps") each item on only one."
     }
     let copies = min(store.copies ?? .max, holders.count)
     let keeps = store.assumesCopies ? "is assumed to keep" : "keeps"
