@@ -659,6 +659,7 @@
     - retries-without-pause-or-end
     - retries-without-backoff
     - retries-multiply-along-calls
+    - retries-into-load-shedding
     - retries-in-step
     - repair-without-pause
     - endless-retries-starve-dead-letter

@@ -146,6 +146,7 @@ costs:
   "coordinated_by: local-transaction": Rows stay locked until the last write commits.
   "budget: 10%": Requests that fail after the budget is spent are not retried.
   retries-multiply-along-calls: A failure between the two layers reaches the caller.
+  retries-into-load-shedding: Requests beyond the budget fail without a retry.
   endless-retries-starve-dead-letter: A long outage of a dependency also dead-letters valid messages.
   retried-steps-ordered-by-arrival: Each receiver must store the newest sequence number.
   repair-without-pause: Recovery from many simultaneous faults takes longer.

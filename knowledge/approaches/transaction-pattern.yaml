@@ -279,7 +279,7 @@ options:
       - >-
         One shared database would need only a local transaction, and is simpler if the owners agree to it. A saga holds no
         locks, but others can see its partial state.
-    summary: All participants prepare, the commit decision is stored durably, and all participants apply it.
+    summary: All participants prepare, and then apply one commit decision, which must be stored durably.
     excluded:
       - if: size(operation.participants) < 2 && size(sharded) == 0
         why: A single store does not need two-phase commit.

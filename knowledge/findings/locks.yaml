@@ -691,6 +691,41 @@
       - coordination: {leader: {purpose: leader-election, lease: 15s, on_loss: exit}}
       - coordination: {leader: {purpose: leader-election, lease: 15s, on_loss: reacquire}}
 
+- id: token-that-a-service-cannot-check
+  title: "Stale command: a former holder can still call an external service"
+  category: lock-without-fencing
+  severity: high
+  for: coordination
+  let:
+    unchecked: coordination.protected_services.filter(s, s.external && known(s.idempotency_keys) && !s.idempotency_keys)
+  when:
+    - coordination.excludes && known(coordination.fencing) && coordination.fencing == 'token'
+    - size(unchecked) > 0
+  harm: A former holder of {coordination.name} can send {names(unchecked)} an old command after a newer one.
+  message: >-
+    The fencing token of {coordination.name} stops only writes to a store that checks it. A holder that pauses before its
+    call to {names(unchecked)} still sends it after its successor has acted.
+  why: An idempotent command can be repeated, but two different commands do not commute, so the later arrival wins.
+  instead: >-
+    Send the token with each command, and have {names(unchecked)} or one gateway in front of it reject a lower one. If that
+    is impossible, read the actual state regularly and correct it, and accept that it is wrong until then.
+  decision: which component rejects a stale command, or how long a wrong state may last
+  record: .protects
+  points: [coordination.protects]
+  sources: [{cite: klep16}, {cite: chubby06, at: §2.4}]
+  examples:
+    caught:
+      - services: {valves: {external: true, idempotency_keys: false}}
+        coordination: {active: {purpose: leader-election, lease: 10s, fencing: token, protects: [valves]}}
+      - services: {valves: {external: true, idempotency_keys: false}}
+        stores: {db: {product: etcd}}
+        coordination: {turn: {purpose: mutual-exclusion, store: db, lease: 10s, fencing: token, protects: [db, valves]}}
+    allowed:
+      - services: {gateway: {}}
+        coordination: {active: {purpose: leader-election, lease: 10s, fencing: token, protects: [gateway]}}
+      - services: {valves: {external: true, idempotency_keys: false}}
+        coordination: {active: {purpose: efficiency, lease: 10s, fencing: token, protects: [valves]}}
+
 - id: work-continues-after-lost-lock
   title: "Split brain: a holder keeps working after it has lost the lock"
   category: lock-without-fencing

@@ -189,6 +189,37 @@
       - services: {authority: {external: true}}
         operations: {renew: {calls: [authority], idempotent: true, retries: {attempts: 3, backoff: constant, jitter: true}}}
 
+- id: retries-into-load-shedding
+  title: "Retry storm: many retries reach a service that sheds load"
+  category: retry-storm
+  severity: medium
+  for: operation
+  let:
+    shedding: operation.calls.filter(s, known(s.queue.overflow) && s.queue.overflow == 'shed')
+  when:
+    - size(shedding) > 0 && known(operation.retries.attempts) && operation.retries.attempts > 5
+    - known(operation.circuit_breaker) && !operation.circuit_breaker && !known(operation.retries.budget)
+  harm: Retries from {operation.name} can keep {names(shedding)} overloaded.
+  message: >-
+    {operation.name} repeats each request that {names(shedding)} sheds five times or more, with no retry budget and no
+    circuit breaker.
+  why: Backoff and jitter delay the retries, but do not reduce their number, so a lasting overload multiplies the load.
+  instead: Limit the retries of {operation.name} to about 10% of its requests, or pause them with a circuit breaker.
+  edit: ".retries.budget: 10%"
+  points: [operation.retries]
+  sources: [{cite: awsjit}, {cite: bronson21}]
+  examples:
+    caught:
+      - services: &sheds {history: {queue: {bound: 256, overflow: shed}}}
+        operations: {show: {calls: [history], circuit_breaker: false, retries: {attempts: 18, backoff: exponential, jitter: true}}}
+      - services: *sheds
+        operations: {show: {calls: [history], circuit_breaker: none, retries: 8}}
+    allowed:
+      - services: *sheds
+        operations: {show: {calls: [history], circuit_breaker: false, retries: {attempts: 18, backoff: exponential, budget: 10%}}}
+      - services: *sheds
+        operations: {show: {calls: [history], circuit_breaker: true, retries: {attempts: 18, backoff: exponential, jitter: true}}}
+
 - id: retries-multiply-along-calls
   title: Retry amplification across layers
   category: retry-storm

@@ -462,7 +462,6 @@
   when:
     - operation.coordinated_by == '2pc'
     - size(operation.participants) > 1 && size(operation.external_calls) == 0
-    - known(operation.progress)
   unless: operation.progress == 'durable'
   message: >-
     If the {operation.name} coordinator crashes during a commit, {names(operation.participants)} remain in doubt and
@@ -485,6 +484,10 @@
       - stores: {orders: {product: postgresql}, ledger: {product: mysql}}
         data: {order: {store: orders}, entry: {store: ledger}}
         operations: {buy: {writes: [order, entry], coordinated_by: 2pc, progress: none}}
+    presumed:
+      - stores: {orders: {product: postgresql}, ledger: {product: mysql}}
+        data: {order: {store: orders}, entry: {store: ledger}}
+        operations: {buy: {writes: [order, entry], coordinated_by: 2pc}}
     allowed:
       - stores: {orders: {product: postgresql}, ledger: {product: mysql}}
         data: {order: {store: orders}, entry: {store: ledger}}
