@@ -9,7 +9,7 @@ extension Worksheet {
     let duration = model.duration(of: operation)
     if duration == nil, model.dispatchLimit(of: operation) == nil {
       skip(.consumerThroughput, operation, needs: "duration")
-      guard !model.delays.isEmpty else { return }
+      guard !model.delays.isEmpty || operation.batchWait != nil else { return }
     } else {
       addThroughput(of: operation)
     }
@@ -19,6 +19,7 @@ extension Worksheet {
         return [
           duration.flatMap { deadline(of: operation, link, store, $0, scenario) },
           model.delays[link.event].flatMap { delay(of: operation, link.entry.value, store, $0) },
+          batchWait(of: operation, link, store, duration?.tail ?? .zero),
         ].compactMap(\.self)
       }
     }
@@ -208,6 +209,28 @@ extension Worksheet {
       sum: "a delayed message waits in a worker, unacknowledged, for "
         + "\(Unit.seconds.text(delay.low)); the limit is \(described(limit, .seconds))",
       fix: sentence([extending(limit, of: store, to: delay.low)]))
+  }
+
+  /// Returns the budget for the first message of a batch, which stays unacknowledged while the batch
+  /// fills. The consumer of a partition keeps polling meanwhile.
+  private func batchWait(
+    of operation: OperationNode, _ link: OperationPlan.Consumption, _ store: StoreNode,
+    _ run: Estimate
+  ) -> Budget? {
+    let broker = operation.effectiveStore(store)
+    guard let wait = Estimate(operation.value.batch?.value.wait, "batch.wait"),
+      link.entry.value.extendsDeadline?.value != true, !broker.isPartitionedLog,
+      !link.acknowledgesFirst(isAutomatic: broker.provided.has(.acknowledgesOnDelivery)),
+      let limit = deadlineLimit(of: operation, link.entry.value, store)
+    else { return nil }
+    let demand = wait + run
+    return Budget(
+      kind: .processingDeadline, subject: operation, demand: demand, limit: limit.value,
+      unit: .seconds,
+      sum:
+        "the first message of a batch stays unacknowledged for \(Unit.seconds.text(demand.low)), with its "
+        + "\(code("batch.wait")); the limit is \(described(limit, .seconds))",
+      fix: sentence(["shorten \(code("batch.wait"))", extending(limit, of: store, to: demand.low)]))
   }
 
   private func deadline(

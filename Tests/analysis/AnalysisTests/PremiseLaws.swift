@@ -169,7 +169,7 @@ struct PremiseLaws {
               product: \(product)
               replicas: \(nodes)
               settings: {replication_factor: \(copies), write_consistency: \(write), read_consistency: \(read)}
-          operations: {put: {writes: x}, op: {reads: x, requirements: {session: [read-your-writes]}}}
+          operations: {put: {writes: {x: {update: insert}}}, op: {reads: x, requirements: {session: [read-your-writes]}}}
           """)
         #expect((result == .met) == (written + asked > copies), "\(write) and \(read)")
       }

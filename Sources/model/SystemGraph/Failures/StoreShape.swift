@@ -81,7 +81,7 @@ package struct StoreShape: Hashable, Sendable {
   package var needsWitnessMajority: Bool
   /// The locations of the detectors that trigger a failover; empty if unspecified.
   package var detectors: [Place]
-  /// Whether more than half of `detectors` must agree.
+  /// Whether more than half of `detectors` must agree, which is assumed unless the spec denies it.
   package var needsDetectorQuorum: Bool
   package var mode: FailoverMode?
   /// How a failover to another region is triggered.
@@ -170,7 +170,7 @@ package struct StoreShape: Hashable, Sendable {
       provided[.failsOver] == "majority" && store.nodes.voters.contains { !$0.holdsData }
     let watchers = store.watchedBy.map(\.value).filter { $0.onSuspect?.value == .failover }
     detectors = watchers.contains(where: \.runsIn.isEmpty) ? [] : watchers.flatMap(\.runsIn.values)
-    needsDetectorQuorum = watchers.count == 1 && watchers[0].quorumOfObservers?.value == true
+    needsDetectorQuorum = watchers.count == 1 && watchers[0].quorumOfObservers?.value != false
     mode = value.failover?.mode?.value
     regionMode = value.failover?.regionMode?.value ?? mode
     let typical = store.product?.latency.map {

@@ -60,6 +60,13 @@ package struct CopyAges {
         {
           return DataAge(waits: writer.cycle, isDeferred: true)
         }
+        // A job that alone fills the item from a third party keeps a copy of that party's data.
+        if item.writers.count == 1, writer.value.every != nil, writer.reads.isEmpty,
+          updates.allSatisfy({ $0 == .upsert || $0 == .overwrite }),
+          writer.plan.calls.contains(where: { $0.service.isExternal && !$0.mayHaveSideEffect })
+        {
+          return DataAge(waits: writer.cycle)
+        }
         if writer.isRequest, writer.deferral == nil, !writer.worksBeforeResponding {
           return DataAge(lags: [.init(writer)], isDeferred: true)
         }

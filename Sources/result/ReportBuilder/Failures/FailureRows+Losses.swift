@@ -90,6 +90,15 @@ extension FailureRows {
     {
       return "its changes to % that were not yet sent"
     }
+    // A relay deletes its outbox rows once they are published, so only a log can replay them.
+    if key.kind == .region, store.role == .broker, store.allRegions == [key.name],
+      !store.isRefilledBySweeper,
+      store.messaging.flatMap(\.publishes).contains(where: {
+        $0.store === store && ![.cdc, .eventSourcing].contains($0.via.value)
+      })
+    {
+      return "the events in % that are not yet consumed, if the failure is permanent"
+    }
     if !Self.unsentData(in: store).isEmpty, failsWritableNode(of: store, key),
       store.copies == 1 || key.kind == .region
     {

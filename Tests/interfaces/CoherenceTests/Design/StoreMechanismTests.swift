@@ -70,7 +70,8 @@ struct StoreMechanismTests {
   @Test func `local quorums suffice within one region`() throws {
     let store = Self.localQuorums + ", serial_consistency: LOCAL_SERIAL}"
     let session = spec(
-      store, item: "written_in: [eu]", put: "from: eu, writes: {item: {update: overwrite}}",
+      store, item: "written_in: [eu], timestamps: hybrid",
+      put: "from: eu, writes: {item: {update: overwrite}}",
       get: "from: eu, follows: put, requirements: {session: [read-your-writes]}")
     #expect(try results(session) == ["met"])
     func claim(in regions: String) -> String {

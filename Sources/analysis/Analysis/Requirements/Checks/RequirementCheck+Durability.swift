@@ -106,7 +106,8 @@ extension RequirementCheck {
           + (isOnDevice && (writer.isRequest || !writer.consumes.isEmpty) ? [device] : [])
       case .publish(let sender, let sent):
         return sent.store == nil
-          ? [.omitted("publishes.\(sent.event).to", of: sender)] : keeping(edge.stores, sender)
+          ? [.omitted("publishes.\(sent.event).to", of: sender)]
+          : keeping(edge.stores, sender) + [missingLink(after: sent, by: sender)]
       case .deliver(_, let taken) where taken.store?.isRefilledByOutbox == true:
         return [.met("the outbox keeps \(code(taken.event))").with(ratio: -1)]
       case .deliver(let consumer, _):
@@ -128,6 +129,20 @@ extension RequirementCheck {
         "an acknowledged write can stay only in memory for \(batches.text)", at: node,
         fix: "Shorten that wait, or respond after the commit.") : nil
     return worst(kept, dropped, edges.map(expiry), [batched, paths.truncation])
+  }
+
+  /// Doubts an event that nothing consumes, if a consumer that nothing feeds may be meant to get it.
+  private func missingLink(after sent: OperationPlan.Publication, by sender: OperationNode)
+    -> Conclusion?
+  {
+    guard sender.inputs.isEmpty, flow.edges(outOf: .event(sent.event)).isEmpty,
+      let unfed = graph.operations.lazy.flatMap(\.consumes).first(where: {
+        self.flow.edges(into: .event($0.event)).isEmpty
+      })
+    else { return nil }
+    return .notShown(
+      "nothing consumes \(code(sent.event)), and nothing publishes \(code(unfed.event)); if they are one event, give it one name",
+      at: sender)
   }
 
   /// Checks that a store loses at most `bound` seconds of an operation's acknowledged writes.

@@ -72,6 +72,9 @@ extension RequirementCheck {
 
   /// Whether a run eventually has all of its effects or none.
   func completion(of node: OperationNode) -> Conclusion? {
+    if let overtaken = worst(node.plan.steps.map { lateCall(in: $0, of: node) }) {
+      return overtaken
+    }
     let commits = Commits(of: node, practices: practices)
     if commits.parts.count < 2, commits.caveats.isEmpty { return single(commits, of: node) }
     if let step = node.value.steps.values.dropLast().first(where: {
@@ -120,6 +123,29 @@ extension RequirementCheck {
         "nothing resumes \(node.label) after a crash between \(commits.parts[0]) and \(commits.parts[1])",
         at: node,
         fix: "Record each completed step (`progress: durable`), and resume after a crash.")
+  }
+
+  /// Checks for a call that times out, is compensated, and takes effect only then. A compensation
+  /// that changes only an existing row leaves no marker that could reject it.
+  private func lateCall(in step: OperationPlan.Step, of node: OperationNode) -> Conclusion? {
+    guard step.listed?.onTimeout?.value == .undo, node.plan.repairers.timely.isEmpty,
+      let undo = step.listed?.undo.flatMap({ graph.operation($0.value) }), !undo.writes.isEmpty,
+      undo.plan.writes.allSatisfy({
+        $0.update.value == .delete || !$0.states.isEmpty && $0.update.value != .upsert
+      }),
+      let handler = step.calls.flatMap(\.handlers.awaited).first(where: { handler in
+        handler !== undo
+          && handler.plan.writes.contains {
+            $0.createsRow && undo.writes.contains(identical: $0.item)
+          }
+      })
+    else { return nil }
+    return .notMet(
+      "after a timeout, \(undo.label) can find nothing to undo, and \(handler.label) can still commit",
+      at: node, undo,
+      fix:
+        "Have \(undo.label) write a cancellation marker under the request's key (`update: upsert`), which \(handler.label) must not replace."
+    )
   }
 
   /// The calls and events through which a request has its effects.
@@ -286,6 +312,10 @@ extension RequirementCheck {
         "the key of \(node.label) changes with each attempt, so a lookup after a crash may not find the call",
         at: node)
     }
+    // The model checker takes a declared `idempotent` on trust, so its search is no evidence.
+    if node.value.idempotent?.value == true, node.plan.idempotencyKey.value == nil {
+      return repeatedInsert(by: node) ?? .met("the spec declares that \(node.label) is idempotent")
+    }
     if let checked = checks.conclusion(.atMostOnce, of: node) { return checked }
     if let key = node.plan.idempotencyKey.value {
       return .met("\(node.label) detects a duplicate by \(code(key))")
@@ -317,21 +347,65 @@ extension RequirementCheck {
       ? .met("a duplicate of \(node.label) changes nothing") : .omitted("idempotency_key", of: node)
   }
 
+  /// Checks for an unguarded insert beside state tests that a second run passes too.
+  private func repeatedInsert(by node: OperationNode) -> Conclusion? {
+    let tests = node.plan.writes.filter { !$0.states.isEmpty }
+    guard let test = tests.first, tests.allSatisfy({ $0.newState.map($0.states.contains) == true }),
+      node.plan.steps.allSatisfy({ $0.oncePer == nil && $0.idempotencyKey.value == nil }),
+      let insert = node.plan.writes.first(where: {
+        [.insert, .append].contains($0.update.value)
+          && ![.uniqueIndex, .constraint].contains($0.guardKind.value)
+      })
+    else { return nil }
+    return .notMet(
+      "\(node.label) is declared idempotent, but a second run passes its test of \(test.item.label) and adds to \(insert.item.label) again",
+      at: node,
+      fix:
+        "Remove \(code(test.newState ?? "")) from the `from` states of \(test.item.label), or give \(node.label) an `idempotency_key`."
+    )
+  }
+
   /// Checks that idempotency keys are retained until the last possible duplicate arrives.
   private func keyLifetime(of node: OperationNode) -> Conclusion {
-    let windows = node.plan.steps.filter { $0.listed?.onTimeout?.value != .escalate }.flatMap {
-      step in
+    let steps = node.plan.steps.filter { $0.listed?.onTimeout?.value != .escalate }
+    // A job whose key belongs to a row sends that key again in its next run.
+    let rerun =
+      steps.contains { $0.key?.entity != nil && !$0.effectCalls.isEmpty } ? node.interval : nil
+    let repeats =
+      flow.upstream(from: .operation(node)) { _ in true }.edges.flatMap(\.duplicates)
+      + [node.retrySpan, rerun].compactMap(\.self)
+    let latest = repeats.max { $0.time.value < $1.time.value }
+    let windows = steps.flatMap { step in
       [Wait(step.key?.window, "idempotency_key.window", of: node)]
         + step.effectCalls.map { Wait($0.value.idempotencyWindow, "idempotency_window", of: $0) }
     }
-    guard let window = windows.compactMap(\.self).min(by: { $0.time.value < $1.time.value }) else {
-      return .satisfied
+    let unknown = steps.filter { $0.key != nil }.flatMap(\.effectCalls).filter {
+      $0.isExternal && $0.value.idempotencyKeys?.value == true && $0.value.idempotencyWindow == nil
     }
-    let repeats =
-      flow.upstream(from: .operation(node)) { _ in true }.edges.flatMap(\.duplicates)
-      + [node.retrySpan].compactMap(\.self)
-    if let latest = repeats.max(by: { $0.time.value < $1.time.value }),
-      latest.time.value > window.time.value,
+    let shortest = windows.compactMap(\.self).min { $0.time.value < $1.time.value }
+    return worst(
+      [shortest.map { lifetime(of: $0, outlasting: latest, of: node) }],
+      unknown.map { assumedLifetime(at: $0, outlasting: latest) }) ?? .satisfied
+  }
+
+  /// The condition on a third party whose key window the spec omits.
+  private func assumedLifetime(at service: ServiceNode, outlasting latest: Wait?) -> Conclusion? {
+    guard let latest, latest.time.value < .endless else { return nil }
+    return .assuming(
+      "\(service.label) keeps a key for longer than \([latest].text)",
+      usual: latest.time.value.inSeconds,
+      breakEven: Self.usualKeyWindow, remedy: "set its `idempotency_window`", at: service)
+  }
+
+  /// The seconds for which payment providers commonly keep an idempotency key.
+  private static let usualKeyWindow = 86400.0
+
+  private func lifetime(of window: Wait, outlasting latest: Wait?, of node: OperationNode)
+    -> Conclusion
+  {
+    if let latest,
+      latest.time.value > window.time.value
+        || latest.key == "every" && latest.time.value == window.time.value,
       practices["retry_deadlines"] != true
     {
       let time =
@@ -350,6 +424,10 @@ extension RequirementCheck {
       breakEven: window.time.value.inSeconds,
       remedy: "keep the key longer, or set `retries.max_elapsed`")
   }
+}
+
+extension OperationPlan.ItemAccess {
+  fileprivate var createsRow: Bool { [.insert, .insertIfAbsent, .append].contains(update.value) }
 }
 
 extension Commits {

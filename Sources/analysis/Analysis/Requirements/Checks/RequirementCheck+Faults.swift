@@ -125,7 +125,7 @@ extension RequirementCheck {
       guard let count = detector.value.observers?.value else { continue }
       all.append(
         Spares(
-          spares: detector.value.quorumOfObservers?.value == true ? (count + 1) / 2 : count,
+          spares: detector.value.quorumOfObservers?.value != false ? (count + 1) / 2 : count,
           reason: "the failover of \(part.label) has \(English.count(count, "observer"))",
           fix: "Give \(detector.label) more observers."))
     }

@@ -58,7 +58,12 @@ extension RequirementCheck {
     let provided = worst(
       users.map { provision(of: model, byStoresOf: $0) },
       users.flatMap { user in
-        user.plan.reads.map { provision(of: model, by: $0, of: user, after: node) }
+        user.plan.reads.flatMap {
+          [
+            provision(of: model, by: $0, of: user, after: node),
+            lossToOlderWrite(of: $0.item, for: model, by: user, after: node),
+          ]
+        }
       },
       [
         isolation(model, of: node, across: users),
@@ -133,6 +138,15 @@ extension RequirementCheck {
         "a partition of \(durationText(outage.seconds)) outlasts the tombstones of \(item.label), so deleted rows return",
         at: item, fix: "Keep the `tombstones` of \(item.label) for longer than the outage.")
     }
+    if let item = (user.reads + user.writes).first(where: { item in
+      item.value.tombstones == nil && item.value.conflict?.value == .merge
+        && item.isWrittenInSeveralRegions
+        && item.writers.flatMap(\.plan.writes).contains {
+          $0.item === item && $0.update.value == .delete
+        }
+    }), practices["tombstones"] != true {
+      return .omitted("tombstones", of: item)
+    }
     return items.map(\.seconds).min().map {
       .assuming(
         "no replica stays away for longer than the tombstones last, \(durationText($0))",
@@ -195,7 +209,7 @@ extension RequirementCheck {
     {
       return nil
     }
-    if let skew = lossToOlderWrite(of: item) { return skew }
+    if let failed = failedEviction(before: read) { return failed }
     if session != .position, let race = staleFill(by: read, of: user) { return race }
     if model.family == .session, isWrittenDirectly(item, by: earlier, for: entry) { return nil }
     if model.family == .session, session == .position {
@@ -300,12 +314,52 @@ extension RequirementCheck {
     ).with(attained: "eventual")
   }
 
-  /// Checks that a later write cannot lose to an earlier one whose wall clock is ahead.
-  private func lossToOlderWrite(of item: DataNode) -> Conclusion? {
-    guard item.value.conflict?.value == .lastWriterWins, item.value.timestamps?.value == .wallClock,
-      item.value.type?.value != .log, item.home?.provided.has(.writerStamps) == true,
-      item.writers.contains(where: { !$0.hasOneClock && $0.plan.writeGuard != .compareAndSet })
+  /// Checks for a writer that succeeds although it could not invalidate a cache.
+  private func failedEviction(before read: OperationPlan.ItemAccess) -> Conclusion? {
+    guard let cache = read.cache.value, cache.value.cache?.value.invalidation?.value == .beforeAck,
+      let writer = read.item.writers.first(where: {
+        $0.value.optionalDependencies.values.contains { $0.text == cache.name }
+      })
     else { return nil }
+    return .notMet(
+      "\(writer.label) succeeds without \(cache.label), so a failed invalidation leaves an old value of \(read.item.label) there",
+      at: writer, cache,
+      fix:
+        "Fail \(writer.label) if it cannot invalidate \(cache.label) (remove that from `optional`), or read the source (`reads_from: leader`)."
+    ).with(attained: "eventual")
+  }
+
+  /// Checks that a later write cannot lose to an earlier one whose wall clock is ahead. A product that
+  /// resolves conflicts by timestamps does so whether or not the spec repeats it.
+  private func lossToOlderWrite(
+    of item: DataNode, for model: ConsistencyModel, by user: OperationNode,
+    after entry: OperationNode
+  ) -> Conclusion? {
+    let overlays =
+      (user.value.sessionKind ?? entry.value.sessionKind)?.value == .overlay
+      || user.plan.overlaysOwnWrites
+    guard model.implies(.readYourWrites) || model.implies(.regular),
+      !(model.family == .session && overlays),
+      !user.replays(item), user.isRequest || !user.writes.contains(identical: item),
+      item.home?.provided.has(.writerStamps) == true, item.value.type?.value != .log,
+      [nil, .lastWriterWins].contains(item.value.conflict?.value),
+      [nil, .wallClock, .server].contains(item.value.timestamps?.value)
+    else { return nil }
+    let writers = item.writers.filter { !$0.hasOneClock && $0.plan.writeGuard != .compareAndSet }
+    let isStated = item.value.timestamps?.value == .wallClock
+    let overwrites = writers.flatMap(\.plan.writes).contains {
+      $0.item === item && [nil, .overwrite, .upsert, .delete].contains($0.update.value)
+    }
+    guard isStated ? !writers.isEmpty : overwrites else { return nil }
+    let clocks = graph.description.topology?.value.clocks?.value
+    guard
+      isStated || clocks?.sync?.value == .unsynchronized
+        || clocks?.maxOffset?.value ?? .zero >= .seconds(1)
+    else {
+      return .metIf(
+        "the clocks that stamp the writes to \(item.label) differ by less than the time between two of them"
+      )
+    }
     return .notMet(
       "a later write to \(item.label) loses to an earlier one if the wall clock of its writer is behind",
       at: item,

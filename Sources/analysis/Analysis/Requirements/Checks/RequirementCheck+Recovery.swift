@@ -207,6 +207,34 @@ extension RequirementCheck {
       fix: "Give \(lock.label) a `lease`.")
   }
 
+  /// Checks the time until a sweeper notices a row that a crashed worker had claimed. It counts against
+  /// the worker's own `recovery_time`, or else against its `deadline`.
+  func crashedWorker(of node: OperationNode, _ kind: RequirementKind) -> Conclusion? {
+    let requirements = node.plan.requirements
+    guard kind == (requirements.recoveryTime == nil ? .deadline : .recoveryTime), node.states(kind),
+      let limit = (requirements.recoveryTime ?? requirements.deadline)?.value.inSeconds,
+      let poll = node.value.polls?.value, poll.lease == nil,
+      let item = graph.item(poll.data.value.text),
+      let claimed = node.plan.writes.first(where: { $0.item === item })?.newState,
+      !poll.state.values.contains(claimed),
+      node.plan.writes.contains(where: { $0.states.contains(claimed) })
+    else { return nil }
+    let sweeps = item.writers.compactMap { sweeper -> [Wait]? in
+      guard let sweep = sweeper.value.polls?.value, sweep.data.value == poll.data.value,
+        sweep.state.values.contains(claimed)
+      else { return nil }
+      return [Wait(sweep.olderThan, "polls.older_than", of: sweeper), sweeper.interval].compactMap(
+        \.self)
+    }
+    guard let fastest = sweeps.min(by: { $0.seconds < $1.seconds }), fastest.seconds > limit else {
+      return nil
+    }
+    return .notMet(
+      "a crash of \(node.label) leaves a row \(code(claimed)) for \(fastest.text)", at: node,
+      fix: "Have \(node.label) renew a short lease while it works (`polls.lease`), or sweep sooner."
+    ).with(ratio: fastest.seconds / limit)
+  }
+
   // MARK: Recovery time
 
   func recoveryTime(of node: OperationNode) -> Conclusion? {

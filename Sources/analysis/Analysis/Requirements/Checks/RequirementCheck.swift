@@ -131,12 +131,18 @@ final class RequirementCheck: Sendable {
         node.plan.requirements.onPartition?.value == .refuse
           ? rejection(by: node) : continuation(of: node)
       case .survive: survival(of: node)
-      case .recoveryTime: recoveryTime(of: node).map { excludingBackgroundWork($0, of: node) }
+      case .recoveryTime:
+        worst([
+          recoveryTime(of: node).map { excludingBackgroundWork($0, of: node) },
+          crashedWorker(of: node, kind),
+        ])
       case .tolerateFaults: faultTolerance(of: node)
       case .byzantine: byzantineTolerance(of: node)
       case .latency: latency(of: node)
       case .availability: availability(of: node).flatMap { worst([$0, siteOutage(of: node)]) }
-      case .deadline: worst([deadline(of: node)], path(of: node).map(abandonedLock))
+      case .deadline:
+        worst(
+          [deadline(of: node), crashedWorker(of: node, kind)], path(of: node).map(abandonedLock))
       case .dataLoss, .invariants, .residency, .budget, .keepFor, .constraints: nil
       }
     return completed(conclusion, kind, of: node).map { .init(kind, of: subject, origin, $0) }
