@@ -15,6 +15,7 @@ directions:
       [served-from-behind-the-cut, no-copy-behind-the-cut, refuses-where-it-must-go-on, unavailable-in-a-partition,
        refusing-through-the-longest-cut]
     do: continue with a local replica
+    answers: [partition.home, partition.local-first, partition.copy, partition.buffer, partition.merge]
     why: During a partition, clients can reach only their own side
     drill: cut the link that % depends on, and send requests from both sides
   - topic: partitions
@@ -28,6 +29,7 @@ directions:
       [reads-older-than-required, current-read-from-unconfirmed-copy, decides-from-a-replica,
        isolated-leader-serves-stale-reads, old-view-of-the-lock]
     do: read current data
+    answers: [consistency.linearizable]
     why: A replica can lag
     drill: pause replication, and check what % reads
   - topic: consistency
@@ -43,6 +45,7 @@ directions:
   - topic: consistency
     categories: [stale-read]
     do: limit how stale a read can be
+    answers: [consistency.bounded-staleness]
     why: A copy is only as fresh as its last update
     drill: stop the updates that reach %, and measure how old a read can get
   - topic: consistency
@@ -55,11 +58,13 @@ directions:
   - topic: consistency
     categories: [session-guarantee-missed]
     do: serve each client from a copy that has its writes
+    answers: [consistency.session]
     why: Another copy can lack a client's own write
     drill: delay replication, make a write, and run % immediately afterward
   - topic: consistency
     categories: [consistency-not-met]
     do: use a stronger consistency or isolation level
+    answers: [consistency.linearizable, consistency.sequential, consistency.causal]
     why: The current level allows stale reads or conflicting writes
 
   - topic: replication
@@ -141,6 +146,7 @@ directions:
     for: operation
     when: size(operation.effect_calls) > 0
     do: use a saga with compensations
+    answers: [transaction.saga]
     rollback: &two_flows >-
       Select the flow for each request, and store that choice. To go back, send new requests to the old flow, and keep
       the new one running until its requests have ended.
@@ -150,12 +156,14 @@ directions:
     rules:
       [refusal-without-way-back, saga-write-without-undo, saga-call-without-undo, two-phase-commit-with-outsider]
     do: use a saga with compensations
+    answers: [transaction.saga]
     rollback: *two_flows
     why: No transaction can roll back the work of separate services
     drill: make the last step of % fail, and check that the earlier ones are undone
   - topic: transactions
     rules: [half-done-operation-forgotten]
     do: resume or undo the work after a crash
+    answers: [transaction.intent, transaction.saga]
     rollback: *two_flows
     why: A crash between two steps leaves the work half done
     drill: kill % between two steps, and check that the work is finished or undone
@@ -174,6 +182,7 @@ directions:
   - topic: transactions
     rules: [event-beside-the-write, one-fact-written-to-two-stores, index-written-beside-its-source, outbox-not-offered]
     do: commit to one store, and derive the other writes and events from that commit
+    answers: [publication.outbox]
     sets: ["operations.via: outbox", "operations.via: cdc", data.derived_from]
     rollback: >-
       Keep the direct write behind a flag. To go back, drain the relay first, so that no change is lost or overtaken.
@@ -182,6 +191,7 @@ directions:
   - topic: transactions
     categories: [dual-write]
     do: record the intent before the call
+    answers: [transaction.intent]
     rollback: *two_flows
     why: A remote call and a local write cannot share a transaction
     drill: kill % between its call and its commit
@@ -205,6 +215,28 @@ directions:
     do: prevent duplicate writes and calls
     why: After a timeout or a crash, the sender cannot tell whether the effect happened
     drill: kill % after its write or call but before it responds, and check that the retry does not repeat that work
+  - topic: transactions
+    categories: [non-idempotent-retry, exactly-once-assumed]
+    do: reserve the row, make the call, and then confirm
+    answers: [transaction.intent, transaction.saga]
+    sets: [data.transient]
+    rollback: *two_flows
+    why: Two requests can both pass a check, and both make the call
+    drill: send % two requests for the same row at once, and kill it after its call
+  - topic: transactions
+    categories: [non-idempotent-retry, exactly-once-assumed]
+    do: recognize a repeated request by its idempotency key
+    answers: [duplicates.stored-key]
+    sets: [operations.idempotency_key]
+    why: After a timeout or a crash, the sender cannot tell whether the effect happened
+    drill: kill % after its write or call but before it responds, and check that the retry does not repeat that work
+  - topic: transactions
+    rules: [no-lost-message]
+    for: operation
+    when: size(operation.called_by) > 0 && !known(operation.ack) && known(operation.retries) && size(operation.states_tested) > 0
+    do: ask the sender for each outcome that is overdue
+    why: A webhook that is sent once can be lost
+    drill: drop one webhook to %, and check that its row still advances
   - topic: transactions
     rules: [no-lost-message]
     for: operation
@@ -313,6 +345,7 @@ directions:
   - topic: conflicts
     categories: [lww-lost-update]
     do: keep or reject a concurrent write, instead of overwriting it
+    answers: [merge.reject, merge.union, merge.counter, merge.set, merge.sequence, merge.fields, merge.siblings]
     sets: [data.conflict]
     rollback: >-
       Store the new form next to the old value, and keep writing both until every reader has switched. To go back, write
@@ -331,6 +364,7 @@ directions:
   - topic: conflicts
     categories: [invariant-not-mergeable]
     do: have one leader or a majority check each write
+    answers: [authority.home, authority.escrow]
     sets: [data.home, data.escrow]
     rollback: >-
       To go back, stop the writes, wait until replication has caught up, and remove the routing. Add up any shares
@@ -343,6 +377,20 @@ directions:
     do: have a majority of independent observers decide
     why: One observer cannot tell a broken link from a failed node
     drill: cut only the link between % and its failure detector
+  - topic: detection
+    rules: [automatic-failover-across-regions]
+    for: store
+    when: >-
+      store.dependents.exists(o, known(o.must_survive_region) && o.must_survive_region &&
+      known(o.requirements.recovery_time) && o.requirements.recovery_time < duration('15m'))
+    do: fail over across regions only when a majority in three regions agrees
+    drill: cut one link between the regions of %, and check that no replica is promoted
+    why: A short partition between regions looks like the loss of one
+  - topic: detection
+    rules: [automatic-failover-across-regions]
+    do: leave a failover across regions to an operator
+    drill: cut the link between the regions for longer than the failover timeout of %, and check that no replica is promoted
+    why: A short partition between regions looks like the loss of one
   - topic: detection
     rules: [detection-below-round-trips, election-timeout-below-round-trips]
     categories: [failover-too-aggressive]

@@ -924,11 +924,11 @@ store:
       - "!store.falls_back"
       - store.minority_writes in ['refuse', 'block'] || store.guarantees.quorum.write == store.data_copies
   is_moved_by_practised_people:
-    means: Operators can fail it over to another region, and have tested this within the last year.
+    means: Operators can fail it over to another region, and have timed this or tested it within the last year.
     is:
       - "(known(store.failover.region_mode) ? store.failover.region_mode : store.failover.mode) == 'manual'"
       - store.failover.cross_region
-      - store.failover_tested <= duration('8760h')
+      - known(store.failover.region_timeout) || store.failover_tested <= duration('8760h')
   may_meet_liars:
     means: Some of its nodes may be Byzantine, according to the fault model or the requirements of an operation.
     is: topology.fault_model == 'byzantine' || store.dependents.exists(o, o.requirements.byzantine)

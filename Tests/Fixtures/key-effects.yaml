@@ -508,3 +508,36 @@
   data: {page: {store: db, class: content}}
   operations:
     use: {reads: [page], from: [north, south], requirements: {consistency: linearizable, on_partition: continue}}
+
+# Disaster recovery
+- topology: {regions: {eu: {zones: [a, b]}, us: {zones: [a]}}}
+  stores:
+    db:
+      product: aurora
+      replicas: [eu/a, eu/b, us/a]
+      monitored_lag: 5m
+      failover: {mode: automatic, cross_region: true, region_mode: manual, region_timeout: 2h}
+  data: {entry: {store: db}}
+  operations:
+    show: {reads: [entry], reads_from: follower, requirements: {staleness: 1m}}
+    save:
+      writes: [entry]
+      requirements: {survive: region, data_loss: {node: none, zone: 1s, region: 1m}, recovery_time: {node: 5s, zone: 5m, region: 1h}}
+
+- stores: {db: {product: postgresql}}
+  data: {job: {store: db, states: {queued: [started], started: [done, failed]}, transient: [queued, started]}}
+  operations:
+    submit: {writes: {job: {update: insert}}}
+    work:
+      fires_on: loop
+      every: 1s
+      duration: 20m
+      polls: {data: job, state: queued}
+      steps: [{do: start, writes: {job: {from: queued, to: started}}}, {do: finish, writes: {job: {from: started, to: done}}}]
+    watch: {every: 30s, polls: {data: job, state: started, older_than: 90s, heartbeat: 20s}, writes: {job: {from: started, to: failed}}}
+
+- services: {worker: {instances: 3, concurrency: 400}}
+  stores: {jobs: {product: sqs}}
+  operations:
+    enqueue: {rate: 600/s, publishes: {Text: jobs}}
+    send: {service: worker, duration: 10ms, rate_limit: 100/s, consumes: {Text: jobs}, requirements: {deadline: 30m, staleness: 1m}}

@@ -240,14 +240,14 @@ an event after a call is not moved into the commit before it:
       accrue: {consumes: {Washed: jobs}, idempotent: true}
   says: [The event follows a call]
 
-a latency after an undecided layout is open:
+a latency after a new layout is read from that layout:
   spec: |
     requirements: {survive: region, data_loss: none}
     topology: {regions: {eu: {zones: [a, b, c]}, ap: {zones: [a, b, c]}}, links: [{between: [eu, ap], rtt: 170ms}]}
     stores: {ring: {product: cassandra, replicas: [eu/a, eu/b, eu/c, ap/a, ap/b, ap/c], settings: {write_consistency: LOCAL_QUORUM}}}
     data: {visits: {store: ring}}
     operations: {admit: {from: [eu, ap], writes: [visits], requirements: {latency: {p99: 100ms}}}}
-  says: [depends on your choice]
+  says: [relaxed (step 2)]
   omits: [keeps every requirement]
 
 a broker's settings are fixed before its product is replaced:

@@ -268,6 +268,7 @@
   title: "Shared fate: the backups are not isolated from the data"
   category: replication-not-backup
   severity: medium
+  failure: region
   for: store
   let:
     backup_regions: topology.regions.filter(r, store.backups.at.exists(p, (p + '/').startsWith(r.name + '/')))
@@ -538,7 +539,9 @@
     - any:
         - exceeds_stated_loss || !store.backups.point_in_time
         - store.goes_back_to_a_backup && store.backups.every >= duration('12h')
-  unless: known(store.backups.point_in_time) && store.backups.point_in_time
+  unless: >-
+    known(store.backups.point_in_time) && store.backups.point_in_time ||
+    can_replay && store.writers.all(o, known(o.safe_to_repeat) && o.safe_to_repeat)
   harm: Restoring the last backup after an operator error can lose up to {store.backups.every} of writes to {store.name}.
   message:
     - if: can_replay

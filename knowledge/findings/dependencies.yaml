@@ -200,6 +200,7 @@
   title: "Single-region dependency: the service cannot survive region loss"
   category: hidden-site-dependency
   severity: high
+  failure: region
   for: service
   let:
     rests_on_one_region:
@@ -246,6 +247,7 @@
   title: "Single-region dependency: one region outage stops all regions"
   category: hidden-site-dependency
   severity: medium
+  failure: region
   for: service
   let:
     needed: >-
@@ -591,6 +593,7 @@
   title: "Single point of failure: all instances are in one region"
   category: spof
   severity: high
+  failure: region
   for: service
   let:
     must_survive_a_region:

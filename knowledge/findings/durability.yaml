@@ -751,6 +751,7 @@
   category: ack-write-loss
   cause: regional-quorum
   severity: high
+  failure: region
   for: store
   let:
     exposed_writers: store.default_writers.filter(o, known(o.must_outlive_region) && o.must_outlive_region)
@@ -839,7 +840,7 @@
     - store.region_count > 1
     - store.multi_writer && store.replication == 'async'
     - store.keeps_what_must_last
-  spares: {data_loss: "known(operation.requirements.survive) && operation.requirements.survive != 'region'"}
+  failure: region
   message: >-
     Each region of {store.name} acknowledges writes without waiting for another region. If a region is lost, so are its
     most recent writes, but {names(store.durable_writers)} must not lose data.

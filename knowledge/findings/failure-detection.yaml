@@ -834,3 +834,44 @@
       - topology: {regions: {east: {}}, pauses: {max: 60s}}
         stores: {db: {product: postgresql, health_check: {interval: 10s, missed: 3, on_failure: remove}}}
       - stores: {db: {product: mysql, capacity: {cold_start: 5m}, health_check: {interval: 10s, missed: 3, on_failure: restart, startup_grace: 10m}}}
+
+- id: partition-evicts-a-region
+  title: "Spurious eviction: a partition hides a whole region from its observers"
+  category: failover-too-aggressive
+  severity: high
+  for: failure_detection
+  let:
+    homes: topology.regions.filter(r, failure_detection.runs_in.exists(p, (p + '/').startsWith(r.name + '/'))).map(r, r.name)
+    cuts: >-
+      topology.links.filter(l, known(l.outage) && l.outage > failure_detection.detection && size(l.regions) == 2 &&
+      homes[0] in l.regions && failure_detection.watched_services.exists(s, l.regions.exists(r, r != homes[0] && r in s.regions)))
+  when:
+    - failure_detection.on_suspect == 'evict'
+    - size(homes) == 1 && size(cuts) > 0
+  harm: One broken link can evict every healthy member of {failure_detection.watches} in a region.
+  message: >-
+    {failure_detection.name} runs only in {homes[0]}, and evicts after {failure_detection.detection}. The link between
+    {names(cuts[0].regions)} can be down for {cuts[0].outage}.
+  why: An observer cannot tell a broken link from the failure of every node behind it.
+  instead: >-
+    Run an observer in each region, and let it evict only the members there. Stop evicting if a large share of them
+    falls silent at once.
+  decision: which observer may evict the members in each region
+  record: .runs_in
+  points: [failure_detection.runs_in]
+  sources: [{cite: chent02}]
+  examples:
+    caught:
+      - topology: &flaky-pair {regions: {a: {}, b: {}}, links: [{between: [a, b], rtt: 10ms, outage: 30m}]}
+        services: &both-sides {runners: {runs_in: [a, b], instances: 40}}
+        failure_detection: {beat: {watches: runners, runs_in: [a], method: heartbeat, interval: 5s, missed: 10, on_suspect: evict}}
+      - topology: *flaky-pair
+        services: {runners: {runs_in: [b], instances: 40}}
+        failure_detection: {beat: {watches: runners, runs_in: [a], method: heartbeat, interval: 5s, timeout: 5m, on_suspect: evict}}
+    allowed:
+      - topology: *flaky-pair
+        services: *both-sides
+        failure_detection: {beat: {watches: runners, runs_in: [a, b], method: heartbeat, interval: 5s, missed: 10, on_suspect: evict}}
+      - topology: *flaky-pair
+        services: *both-sides
+        failure_detection: {beat: {watches: runners, runs_in: [a], method: heartbeat, interval: 5s, missed: 10, on_suspect: alert}}

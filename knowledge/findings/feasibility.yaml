@@ -1584,6 +1584,7 @@
   title: "RPO and latency conflict: the second region is too far away"
   category: requirements-conflict
   severity: high
+  failure: region
   for: operation
   let:
     target: operation.requirements.latency[operation.latency_percentile]

@@ -875,3 +875,105 @@
       - stores: {db: {product: postgresql}}
         data: {posting: {store: db, class: money, type: log}}
         operations: {book: {writes: [posting], idempotent: false, progress: memory, rate: 100/s, requirements: {exactly_once: true, latency: {p99: 1s}}}}
+
+- id: restored-device-reuses-ids
+  title: "Reused IDs: a restored device numbers its changes again"
+  category: non-idempotent-retry
+  severity: note
+  for: data
+  threatens: []
+  let:
+    numbering: data.writers.filter(o, known(o.ordering_by) && o.ordering_by in ['sequence', 'lamport', 'vector'])
+  when:
+    - data.is_written_offline
+    - size(numbering) > 0 || known(data.timestamps) && data.timestamps == 'logical'
+  message: >-
+    If a change to {data.name} is identified by its device and a counter, a device that is restored from a backup gives
+    new changes IDs that it has used before. The other replicas take them for duplicates, and drop them.
+  why: A restore resets the counter, but the other replicas remember its later values.
+  instead: Give a reinstalled or restored device a new ID. Keep the IDs of the changes that were already queued.
+  except: Not a problem if each installation or session has its own ID, which no backup contains.
+  points: [data.written_in]
+  sources: [{cite: yjs, at: FAQ}]
+  examples:
+    caught:
+      - topology: &tablets {regions: {cloud: {}, tablet: {kind: device}}}
+        stores: &synchronized {db: {product: postgresql, replicas: [cloud]}, local: {product: sqlite, replicas: [tablet]}}
+        data: &notes {notes: {stores: [db, local], type: log, conflict: merge, written_in: [tablet, cloud]}}
+        operations: {record: {from: [tablet], ordering_by: sequence, writes: {notes: {update: append}}}}
+      - {topology: *tablets, stores: *synchronized, data: *notes, operations: {record: {from: [tablet], ordering_by: lamport, writes: {notes: {update: append}}}}}
+    allowed:
+      - {topology: *tablets, stores: *synchronized, data: *notes, operations: {record: {from: [tablet], writes: {notes: {update: append}}}}}
+      - {topology: *tablets, stores: *synchronized, data: {notes: {store: db, type: log}}, operations: {record: {from: [cloud], ordering_by: sequence, writes: {notes: {update: append}}}}}
+
+- id: lookup-misses-a-late-call
+  title: "Late call: a sweeper gives up a row whose call is still to come"
+  category: check-then-act-race
+  severity: high
+  for: operation
+  let:
+    asked: operation.gives_up_unsent
+    # Consumers that test a polled state, and call the service before they have written anything.
+    late: >-
+      system.operations.filter(o, size(o.consumes) > 0 && size(o.not_after) == 0 &&
+      operation.polls.state.exists(s, operation.polls.data + '.' + s in o.states_tested) &&
+      o.steps.exists(s, s.effect_calls.exists(c, c.name in asked) && !o.steps.exists(e, e.index <= s.index && size(e.writes) > 0)))
+  when:
+    - known(operation.polls.older_than) && size(asked) > 0
+    - size(late) > 0
+  harm: A call to {names(asked)} can take effect after its row of {operation.polls.data} was given up.
+  message: >-
+    If a message waits for about {operation.polls.older_than}, {late[0].name} can read its row just before
+    {operation.name} does. {operation.name} then finds no call at {names(asked)} and gives the row up, and the call follows.
+  why: A lookup shows only that a call has not arrived yet. The age of the row says nothing about the age of the call.
+  instead: >-
+    Have {late[0].name} move the row to a state of its own with a conditional write, and commit that before the call.
+    Alternatively, have {operation.name} repeat the call with the same key, and not give the row up.
+  decision: whether the caller claims the row, or the sweeper repeats the call
+  record: operations.{late[0].name}.steps
+  points: [operation.polls]
+  sources: [{cite: klep17, at: "ch. 8"}]
+  examples:
+    caught:
+      - services: &payer {bank: {external: true, idempotency_keys: true, status_lookup: true}}
+        stores: &payout-stores {db: {product: postgresql}, jobs: {product: sqs}}
+        data: &payouts {payout: {store: db, states: {due: [sending, paid, failed], sending: [paid, failed]}}}
+        operations:
+          order: &order-payout {writes: {payout: {update: insert}}, publishes: {Due: {to: jobs, via: outbox}}}
+          send: &unclaimed
+            consumes: {Due: jobs}
+            steps:
+              - {do: load, reads: {payout: {state: due}}}
+              - &pay-out {do: pay, calls: bank, idempotency_key: {name: id, per: payout}}
+              - {do: mark, writes: {payout: {from: due, to: paid}}}
+          check: &gives-up
+            every: 10m
+            polls: {data: payout, state: [due, sending], older_than: 2h}
+            steps: &lookup-steps
+              - &ask-bank {do: ask, calls: bank, lookup: true}
+              - &settle {do: settle, writes: {payout: {from: [due, sending], to: paid}}}
+              - {do: fail, when: rejected, writes: {payout: {from: [due, sending], to: failed}}}
+      - services: *payer
+        stores: *payout-stores
+        data: *payouts
+        operations: {order: *order-payout, send: *unclaimed, check: {every: 1h, polls: {data: payout, state: due, older_than: 1d}, steps: *lookup-steps}}
+    allowed:
+      - services: *payer
+        stores: *payout-stores
+        data: *payouts
+        operations:
+          order: *order-payout
+          send:
+            consumes: {Due: jobs}
+            steps: [{do: claim, writes: {payout: {from: due, to: sending}}}, *pay-out, {do: mark, writes: {payout: {from: sending, to: paid}}}]
+          check: *gives-up
+      - services: *payer
+        stores: *payout-stores
+        data: *payouts
+        operations:
+          order: *order-payout
+          send: *unclaimed
+          check:
+            every: 10m
+            polls: {data: payout, state: due, older_than: 2h}
+            steps: [*ask-bank, *settle, {do: again, when: rejected, calls: bank, idempotency_key: {name: id, per: payout}}]

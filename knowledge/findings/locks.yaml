@@ -504,6 +504,7 @@
   when:
     - coordination.is_renewed
     - "!known(coordination.tolerated_misses) || coordination.tolerated_misses == 0"
+    - none: known(coordination.purpose) && coordination.purpose == 'efficiency'
   message:
     - say: "{own[0].sum}"
     - {if: size(others) > 0, also: "{others[0].sum}"}
@@ -530,6 +531,66 @@
     allowed:
       - {topology: {regions: {r: {zones: [a, b, c]}}}, stores: {locks: {product: etcd, role: coordination, replicas: [r/a, r/b, r/c]}}, operations: {run-jobs: {}}, coordination: {runner: {purpose: leader-election, store: locks, lease: {ttl: 10s, renew_every: 3s}}}}
       - {topology: {regions: {r: {zones: [a, b, c]}}}, stores: {locks: {product: etcd, role: coordination, replicas: [r/a, r/b, r/c]}}, operations: {run-jobs: {}}, coordination: {runner: {purpose: leader-election, store: locks, lease: {ttl: 1s, renew_every: 400ms}}}}
+
+- id: efficiency-lease-survives-no-loss
+  title: "Duplicate work: a lease that only saves work expires after a single missed renewal"
+  category: lease-timing
+  cause: lease-margins
+  severity: low
+  for: coordination
+  let:
+    own: coordination.margins.filter(m, m.kind == 'heartbeats')
+  when:
+    - coordination.is_renewed
+    - known(coordination.purpose) && coordination.purpose == 'efficiency'
+    - "!known(coordination.tolerated_misses) || coordination.tolerated_misses == 0"
+  message: "{own[0].sum}"
+  why: A second instance then repeats the work. The spec says that this only wastes effort.
+  instead: "{coordination.timer_advice}"
+  edit: *lease_timer
+  points: [coordination.lease.renew_every]
+  sources: [{cite: gray89}]
+  examples:
+    caught:
+      - {stores: {locks: {product: redis}}, operations: {build: {every: 1h, holds: once}}, coordination: {once: {purpose: efficiency, store: locks, lease: {ttl: 30s, renew_every: 15s}}}}
+      - {stores: {locks: {product: redis}}, operations: {build: {every: 1h, holds: once}}, coordination: {once: {purpose: efficiency, store: locks, lease: {ttl: 30s, renew_every: 20s}}}}
+    allowed:
+      - {stores: {locks: {product: redis}}, operations: {build: {every: 1h, holds: once}}, coordination: {once: {purpose: efficiency, store: locks, lease: {ttl: 30s, renew_every: 5s}}}}
+      - {stores: {locks: {product: redis}}, operations: {build: {every: 1h, holds: once}}, coordination: {once: {purpose: mutual-exclusion, store: locks, lease: {ttl: 30s, renew_every: 15s}}}}
+
+- id: frozen-holder-blocks-takeover
+  title: "Blocked takeover: a frozen holder keeps the lock on the lease row"
+  category: lease-timing
+  severity: note
+  for: coordination
+  threatens: []
+  when:
+    - known(coordination.store) && known(coordination.store.family) && coordination.store.family == 'relational'
+    - known(coordination.fencing) && coordination.fencing == 'token' && known(coordination.lease.ttl)
+    - "!known(coordination.scope) && coordination.store.name in coordination.protects"
+  message: >-
+    If the holder of {coordination.name} checks its token by locking the lease row in {coordination.store.name}, and
+    freezes inside that transaction, no successor can update the row when the lease expires.
+  why: A row lock lasts until its transaction ends, whatever the lease says.
+  instead: >-
+    Have {coordination.store.name} end the holder's transaction well within {coordination.lease.ttl}. In PostgreSQL, set
+    `statement_timeout`, `idle_in_transaction_session_timeout` and `tcp_user_timeout` in that transaction.
+  except: Not a problem if the server already ends a stalled transaction within the lease.
+  points: [coordination.store]
+  sources: [{cite: pg-locking}]
+  examples:
+    caught:
+      - stores: {db: {product: postgresql}, locks: {product: etcd}}
+        data: &plan {plan: {store: db}}
+        operations: &dispatch {dispatch: {every: 1m, holds: lead, writes: [plan]}}
+        coordination: {lead: {purpose: leader-election, store: db, fencing: token, protects: [db], lease: {ttl: 30s, renew_every: 5s}}}
+      - {stores: {db: {product: mysql}}, data: *plan, operations: *dispatch, coordination: {lead: {purpose: mutual-exclusion, store: db, fencing: token, protects: [db], lease: 1m}}}
+    allowed:
+      - stores: {db: {product: postgresql}, locks: {product: etcd}}
+        data: *plan
+        operations: *dispatch
+        coordination: {lead: {purpose: leader-election, store: locks, fencing: token, protects: [db], lease: {ttl: 30s, renew_every: 5s}}}
+      - {stores: {db: {product: mysql}}, data: *plan, operations: *dispatch, coordination: {lead: {purpose: mutual-exclusion, store: db, fencing: none, protects: [db], lease: 1m}}}
 
 - id: lease-ends-before-renewal
   title: Lease expires before it is renewed

@@ -117,6 +117,7 @@
   category: requirements-conflict
   severity: high
   threatens: [survive, recovery_time]
+  failure: region
   for: system
   let:
     is_open: *is_open
@@ -159,6 +160,7 @@
   category: requirements-conflict
   severity: medium
   threatens: [survive, recovery_time]
+  failure: region
   for: system
   let:
     is_open: *is_open

@@ -38,6 +38,10 @@
           say: "operations.{senders}.publishes.{unkeyed}.key: {operation.writes[0].key}"
       decision: which field identifies the events that must stay in order
       record:
+        - if:
+            - size(unkeyed) == 1 && senders.all(o, o.steps.all(s, size(s.publishes) == 0))
+            - senders.all(o, size(o.writes) > 0 && o.writes.all(d, known(d.key) && d.key == senders[0].writes[0].key))
+          say: "operations.{senders}.publishes.{unkeyed}.key: {senders[0].writes[0].key}"
         - if: size(unkeyed) == 1 && senders.all(o, o.steps.all(s, size(s.publishes) == 0))
           say: "operations.{senders}.publishes.{unkeyed}.key: id"
         - say: operations.{senders}
@@ -349,6 +353,7 @@
   when:
     - operation.must_keep_order
     - operation.consumes.exists(c, c.dead_letter && c.ordering in ['per-key', 'total'])
+    - "!operation.restores_order"
   harm: "{operation.name} can apply messages for the same key out of order."
   message: >-
     {operation.name} moves messages that keep failing to a dead-letter queue and continues. Later messages with the same

@@ -847,6 +847,7 @@
   title: "Cascading overload: too little headroom to lose a region"
   category: scaling-limit
   severity: high
+  failure: region
   for: service
   threatens: [survive]
   let:

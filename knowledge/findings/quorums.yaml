@@ -256,6 +256,7 @@
   title: "Quorum loss: one region outage blocks writes"
   category: quorum-shared-domain
   severity: high
+  failure: region
   for: store
   let:
     users: store.quorum_users.filter(o, known(o.must_survive_region) && o.must_survive_region)
@@ -404,6 +405,7 @@
   title: Single-region store cannot survive a region outage
   category: quorum-shared-domain
   severity: high
+  failure: region
   for: store
   let:
     # `service-rests-on-one-region` covers a store in the `depends_on` of a service.
@@ -421,7 +423,6 @@
     - >-
       users.exists(o, o.must_survive_region &&
       !o.publishes.exists(p, p.to.name == store.name && p.is_sent_again))
-  spares: {survive: "!known(operation.requirements.survive) || operation.requirements.survive != 'region'"}
   harm: An outage of {store.regions[0]} takes down {store.name} and everything that depends on it.
   message: All {store.name} replicas are in {store.regions[0]}, but {names(concerned)} must survive a region outage.
   why: >-

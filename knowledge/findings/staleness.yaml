@@ -309,7 +309,7 @@
         d.class == 'identity'))
       also: Any fallback must fail closed. Otherwise, a revoked permission stays valid for the whole outage.
   message: >-
-    {names(store.readers)} can keep using data that {names(takers)} has removed or revoked for up to {ttl}, because the
+    {names(store.readers)} can keep using data that {names(takers)} {pick(takers, 'has', 'have')} removed or revoked for up to {ttl}, because the
     stale entry stays in {store.name} until it expires.
   why: >-
     Changes to the source of truth do not reach the cache automatically. Until an entry expires, every cache read

@@ -264,7 +264,13 @@
       decision: which log or change feed replaces the cursor
       record: ".polls.cursor: commit-order"
       pattern: change-data-capture
-    - say: Acknowledge after processing, and read changes in commit order.
+    - if: size(operation.called_by) > 0 && !known(operation.ack) && known(operation.retries) && size(operation.states_tested) > 0
+      say: >-
+        Do not rely on the webhook alone. Have a job poll the rows that have waited too long for it, and ask
+        {operation.called_by} for their outcome. That also covers a webhook that arrives before its row is ready.
+      decision: how long a row may wait for its webhook
+      record: operations
+    - say: Acknowledge each message only after it is processed or stored.
       decision: where each message is stored durably until {operation.name} has processed it
       record:
         - if: size(operation.consumes) > 0

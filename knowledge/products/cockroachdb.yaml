@@ -212,6 +212,8 @@ profiles:
       - store.settings['survival_goal'] in ['zone', 'zone failure']
       - store.region_count > 1
       - store.nodes > store.region_count + 1 && store.largest_region_voters >= 3
+      # More voters than the region has nodes must spread over the other regions.
+      - "int(store.settings[store.settings['num_voters'] == '' ? 'num_replicas' : 'num_voters']) <= store.largest_region_voters"
     set: {votes_in_one_region: true}
     why: With the zone survival goal, all voting replicas of a table's rows are in its home region, if that has three nodes.
     sources: [{cite: crdb-surv}]

@@ -75,7 +75,10 @@ words:
   requirements.session:
     {read-your-writes: *own, monotonic-reads: *forward, monotonic-writes: *ordered, writes-follow-reads: *after}
   requirements.staleness: {any: Staleness does not matter.}
-  requirements.data_loss: {none: No acknowledged write may be lost (RPO 0).}
+  requirements.data_loss: &no-loss {none: No acknowledged write may be lost (RPO 0).}
+  rpo-tiers.node: *no-loss
+  rpo-tiers.zone: *no-loss
+  rpo-tiers.region: *no-loss
   requirements.ordering:
     none: Any order is acceptable.
     per-key: Effects on the same key are ordered.

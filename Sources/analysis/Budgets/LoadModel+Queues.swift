@@ -21,14 +21,23 @@ extension LoadModel {
     return Estimate(batch.size, "batch").map { mean / $0 }
   }
 
-  /// The maximum messages per second that a consumer's queues deliver; `nil` if any is unlimited.
+  /// The maximum messages per second that a consumer's queues deliver and its own limiter admits;
+  /// `nil` if that is unlimited.
   ///
   /// - Parameter isShared: Whether to divide each queue's limit among the queue's consumers, in
   ///   proportion to their load.
   func dispatchLimit(of consumer: OperationNode, isShared: Bool = false) -> Limit? {
-    guard consumer.isDrivenByMessages, consumer.consumes.allSatisfy({ $0.store != nil }) else {
-      return nil
+    guard consumer.isDrivenByMessages else { return nil }
+    let own = Estimate(consumer.value.rateLimit, "rate_limit").map {
+      Limit(value: $0, note: "its \(code("rate_limit"))", setting: "rate_limit")
     }
+    return [own, deliveryLimit(of: consumer, isShared: isShared)].compactMap(\.self).min {
+      $0.value.high < $1.value.high
+    }
+  }
+
+  private func deliveryLimit(of consumer: OperationNode, isShared: Bool) -> Limit? {
+    guard consumer.consumes.allSatisfy({ $0.store != nil }) else { return nil }
     var total: Limit?
     for queue in unique(consumer.consumes.compactMap(\.store)) {
       guard let limit = dispatchLimit(of: queue, to: consumer) else { return nil }

@@ -124,9 +124,11 @@ extension Worksheet {
     }
   }
 
-  /// The delays until a failed worker's leases expire and another worker can take over.
+  /// The delays until a failed worker's leases expire and another worker can take over. A takeover
+  /// within the `recovery_time` is left out, as a store's failover is.
   private func leases(of operation: OperationNode) -> [Delay] {
-    operation.claims.compactMap { claim in
+    let allowed = operation.plan.requirements.recoveryTime(after: .node)?.value ?? .zero
+    return operation.claims.filter { $0.time.value >= allowed }.compactMap { claim in
       let key = code("\(claim.owner).\(claim.key)")
       return Estimate(claim.time, claim.key).map {
         Delay(

@@ -70,10 +70,10 @@ extension Worksheet {
 
   func addRunTime(of operation: OperationNode) {
     var limits: [(value: Estimate, bound: Budget.Bound, name: String, change: String)] = []
-    // A run must end before the next one starts, unless the job polls for due rows. Polling runs
-    // claim different rows, so they can safely overlap.
+    // A run must end before the next one starts, unless the job polls for due rows or first
+    // takes its rows out of the polled state. Such runs claim different rows, and can safely overlap.
     if let every = Estimate(operation.period, "every"),
-      operation.value.polls?.value.dueWithin == nil
+      operation.value.polls?.value.dueWithin == nil, !operation.claimsPolledRows
     {
       limits.append(
         (every, .schedule, "the schedule starts a run every", "lengthen the interval to"))
@@ -201,5 +201,21 @@ extension Worksheet {
       "\(counted(repeats.low, "timeout")) × \(Unit.seconds.text(timeout.low)) = "
         + "\(Unit.seconds.text(span.low)) until the last attempt"
     )
+  }
+}
+
+extension OperationNode {
+  /// Whether its first effect is a conditional write that takes a row out of the states that it polls.
+  fileprivate var claimsPolledRows: Bool {
+    guard let poll = value.polls?.value, let first = plan.steps.first(where: \.changesState),
+      first.calls.isEmpty
+    else {
+      return false
+    }
+    return first.writes.contains { write in
+      write.item.name == poll.data.value.text && !write.states.isEmpty
+        && write.newState.map { !write.states.contains($0) && !poll.state.values.contains($0) }
+          == true
+    }
   }
 }

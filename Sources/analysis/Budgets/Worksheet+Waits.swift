@@ -86,12 +86,18 @@ extension Worksheet {
         if delay == nil { changes.append("shorten the processing") }
       }
       demand += rest
+      let isPeakOpen =
+        model.scale?.peakDuration == nil && !arrivals.isZero && burst == nil
+        && (hasBacklog || endless != nil)
       return Budget(
         kind: .deadline, subject: operation, demand: demand, limit: limit, unit: .seconds,
         bound: bound,
         sum: endless
           ?? "\(total(terms, demand, hasQuotient: hasBacklog)); \(limitName) \(Unit.seconds.text(limit.low))",
-        fix: sentence(changes), fixKeys: keys)
+        fix: sentence(changes)
+          + (isPeakOpen
+            ? " If the peak is short, state its \(code("system.scale.peak_duration"))." : ""),
+        fixKeys: keys)
     }
     let bottlenecks = burst == nil && arrivals.isZero ? [] : bottlenecks(of: operation)
     // The consumers of a pipeline work at the same time, so their backlogs do not add up.

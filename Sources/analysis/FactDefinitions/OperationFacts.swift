@@ -166,6 +166,19 @@ package enum OperationFacts {
       let onlyInserts = !writes.isEmpty && writes.allSatisfy { $0.states == [Lifecycle.absent] }
       return .bool($0.node.restoredOrder(level ?? .perKey) != nil || level == nil && onlyInserts)
     },
+    .init(
+      "gives_up_unsent", .list(.string),
+      "The services that it looks up, and does not call if the lookup fails, although it then changes the polled row."
+    ) {
+      let (plan, polled) = ($0.node.plan, $0.node.value.polls?.value.data.value.text)
+      let fallback = plan.errorSteps.filter { $0.listed?.when?.value == .rejected }
+      guard fallback.flatMap(\.writes).contains(where: { $0.item.name == polled }) else {
+        return .texts([])
+      }
+      let called = Set(fallback.flatMap(\.effectCalls).map(\.name))
+      let asked = plan.steps.filter { $0.listed?.lookup?.value == true }.flatMap(\.calls)
+      return .texts(unique(asked.map(\.service.name)).filter { !called.contains($0) })
+    },
     .init("lacks_guard_in", .list(.string), "The stores that do not offer that guard.") {
       .texts($0.node.unsupportedGuard?.stores.map(\.name) ?? [])
     },

@@ -24,6 +24,8 @@ package final class ModelViolation: Sendable {
   package let key: FindingKey
   /// The checks that fail because of this violation. The trace is the first check's counterexample.
   package let checks: [Check.ID]
+  /// The checks that fail for the same cause, some of which may have no finding of their own.
+  package let related: [Check.ID]
   package var property: String { checks[0].property.rawValue }
   package var subject: String { checks[0].subject }
   package let faults: Int
@@ -53,14 +55,15 @@ package final class ModelViolation: Sendable {
   package var trace: Trace { lazyTrace.value }
 
   init(
-    _ violations: [PropertyViolation], cause: Int, isConsequence: Bool, assumptions: [String],
+    _ violations: [PropertyViolation], cause: Int, related: [Check.ID], isConsequence: Bool,
+    assumptions: [String],
     fix: VerifiedFix?, goal: String, trace: @escaping @Sendable () -> Trace
   ) {
     let first = violations[0]
     (key, checks, faults) = (first.key, violations.map(\.check), first.faults)
     (discount, hasSafeguard, operations) = (first.discount, first.hasSafeguard, first.operations)
     (isRequired, component, item) = (first.isRequired, first.component, first.item)
-    self.cause = cause
+    (self.cause, self.related) = (cause, related)
     self.isConsequence = isConsequence
     self.assumptions = assumptions
     self.fix = fix

@@ -177,7 +177,7 @@ extension VerificationReport {
         states: shared?.states ?? fix.states)
     }
     return ModelViolation(
-      violations, cause: number,
+      violations, cause: number, related: cause?.violations.map(\.check) ?? [],
       isConsequence: violation.key != (cause?.violations[0] ?? violation).key,
       assumptions: witness.assumptions(in: design), fix: verified,
       goal: Narrator.goal(of: violation, in: design)

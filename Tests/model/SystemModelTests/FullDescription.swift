@@ -46,7 +46,7 @@ let fullDescription = """
       read_only: false
       legacy: false
       existing: true
-      failover: {mode: automatic, timeout: 30s, fencing: none, cross_region: false, region_mode: manual}
+      failover: {mode: automatic, timeout: 30s, fencing: none, cross_region: false, region_mode: manual, region_timeout: 30m}
       depends_on: [orders-db]
       recovers_with: [card-processor]
       health_check: {depth: deep, seen_from: peers, interval: 5s, missed: 3, on_failure: remove, checks: [orders-db], startup_grace: 1m}
@@ -70,6 +70,7 @@ let fullDescription = """
       replicas: [us-east/a, {place: us-east/b, role: follower, count: 2}]
       shards: 4
       failover: {mode: manual}
+      monitored_lag: 5s
       guarantees: {reads: linearizable, writes: linearizable, isolation: serializable, replication: quorum, quorum: {read: 2, write: 2, replicas: 3}, flush: each-write, fails_over: majority, local_reads: false, bounded_clock: 500ms}
       replication: quorum
       per: region
@@ -123,6 +124,7 @@ let fullDescription = """
       every: 1d
       reads_from: quorum
       rate: 40k/s
+      rate_limit: 30k/s
       idempotent: true
       idempotency_key: order-id
       commutative: false
@@ -134,7 +136,7 @@ let fullDescription = """
       fallback: cached
       load_shedding: false
       ordering_by: hlc
-      requirements: {availability: 99%}
+      requirements: {availability: 99%, data_loss: {node: none, zone: 1s, region: 1m}, recovery_time: {node: 1m, zone: 5m, region: 1h}}
       settings: {readConcern: majority}
       update: increment
       duration: {p50: 2s, p99: 45m}
@@ -143,7 +145,7 @@ let fullDescription = """
       not_before: {browse: 1m}
       not_after: {browse: 1h}
       holds: c
-      polls: {data: order, cursor: timestamp, state: open, older_than: 1h, due_within: 1h, lease: 1m, blocks_key: true}
+      polls: {data: order, cursor: timestamp, state: open, older_than: 1h, heartbeat: 1m, due_within: 1h, lease: 1m, blocks_key: true}
       fires_on: one-instance
       fan_out: 4
       batch: {size: 100, wait: 1s}

@@ -16,7 +16,9 @@ struct ReflectionTests {
     var stated: [String: Set<String>] = [:]
     collect(.record(RecordView(system)), into: &stated)
     // These records are reflected as one number or as names.
-    let flattened = ["instance-range", "read", "write", "idempotency-key"]
+    let flattened = [
+      "instance-range", "read", "write", "idempotency-key", "rpo-tiers", "rto-tiers",
+    ]
     for record in Schema.records where !flattened.contains(record.recordName) {
       var expected = Set(record.fields.map(\.key))
       if record.recordName == "constraints" { expected.remove("texts") }

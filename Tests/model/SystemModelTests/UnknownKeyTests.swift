@@ -39,6 +39,8 @@ struct UnknownKeyTests {
     ("pooler", ["stores", "orders-db", "pooler"]),
     ("poll", ["operations", "place-order", "polls"]),
     ("owner", ["data", "order", "belongs_to"]),
+    ("rpo-tiers", ["operations", "place-order", "requirements", "data_loss"]),
+    ("rto-tiers", ["operations", "place-order", "requirements", "recovery_time"]),
     ("batch", ["operations", "place-order", "batch"]),
     ("destinations", ["services", "checkout", "destinations"]),
     ("tested-load", ["stores", "orders-db", "tested_load"]),

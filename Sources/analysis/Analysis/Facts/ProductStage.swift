@@ -94,12 +94,30 @@ struct ProductStage: @unchecked Sendable {
     fillEarlyFacts(store, Self.settingFacts)
     store.provided = settled.outcome.facts
     store.decidedBy = settled.outcome.decidedBy
-    if isOther { store.scheme = scheme(of: store) } else { finish(store) }
+    guard isOther else { return finish(store) }
+    separateMirrors(of: store)
+    store.scheme = scheme(of: store)
   }
 
   private func finish(_ store: StoreNode) {
     Mechanism(store: store).apply()
+    separateMirrors(of: store)
     store.scheme = scheme(of: store)
+  }
+
+  /// Treats the standbys of a broker in other regions as clusters of their own, which mirror the first
+  /// one asynchronously.
+  private func separateMirrors(of store: StoreNode) {
+    let (nodes, home) = (store.nodes.nodes, store.nodes.leader?.region)
+    let remote = nodes.filter { $0.place.region != home }
+    guard [.queue, .log].contains(store.family), !store.provided.has(.votesInOneRegion),
+      !remote.isEmpty, remote.allSatisfy({ $0.role == .standby })
+    else { return }
+    store.provided[.votesInOneRegion] = "true"
+    let copies = min(store.provided.number(.copies) ?? .max, nodes.count - remote.count)
+    // A mirror cannot make up for a cluster that has no spare replica.
+    let hasSpare = copies > store.count(.writeQuorum) ?? 1
+    store.provided[.copies] = "\(hasSpare ? copies * store.nodes.regions.count : copies)"
   }
 
   /// The nodes of one instance. If the store is deployed per region or zone, the smallest instance

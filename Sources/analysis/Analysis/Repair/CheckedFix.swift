@@ -25,8 +25,6 @@ package struct CheckedFix: Sendable {
   package var resolved: Set<String> = []
   /// The findings that only the edited spec has.
   package var uncovered: [FindingLabel] = []
-  /// The stated requirements that are less certain to hold afterward.
-  package var worsened: [(name: String, conclusion: Conclusion)] = []
   package var impacts: [FixImpact] = []
 
   package init(fix: SpecFix, failure: Failure? = nil) {

@@ -23,6 +23,15 @@ package struct SpecFix: Sendable {
   /// The trade-offs, in Markdown.
   package var costs: [String] = []
 
+  /// Joins the fixes of one step into one fix for a finding.
+  package static func joining(_ fixes: [SpecFix], for finding: Finding) -> SpecFix {
+    var text = fixes[0].text
+    text.sequel += fixes.dropFirst().map(\.text)
+    return SpecFix(
+      finding: finding, origin: fixes.allSatisfy(\.isFromModelChecker) ? fixes[0].origin : .catalog,
+      edits: fixes.edits, text: text, costs: fixes.flatMap(\.costs))
+  }
+
   package var isFromModelChecker: Bool { if case .modelChecker = origin { true } else { false } }
 
   /// The edits that fix other causes of the same finding. The fix is checked and applied with them.

@@ -47,7 +47,15 @@ extension Analysis {
         title: "`\($0.name)` does not hold for the writes that a failover loses",
         subject: $0.owner ?? $0.results[0].subject.name, severity: .low, acceptance: nil)
     }
-    return ofFindings + ofResults + toleratedMoneyErrors + exceptions
+    let ofKeys = (description.acceptedRisks.isEmpty ? [] : keyResults).filter {
+      $0.acceptance != nil
+    }.map {
+      CarriedRisk(
+        id: $0.riskID, title: "`\($0.key)` is not verified",
+        subject: $0.owner ?? description.system.value.name.value, severity: .medium,
+        acceptance: $0.acceptance)
+    }
+    return ofFindings + ofResults + ofKeys + toleratedMoneyErrors + exceptions
   }
 
   /// A risk for each operation whose `tolerates` or `data_loss` allows a write of money to be

@@ -37,6 +37,8 @@ package struct RequirementResult: Sendable {
   private static let unreviewed = Indirect(wrappedValue: Review())
 
   package let kind: RequirementKind
+  /// The failure that the result is about, if the requirement has a limit for each.
+  let tier: SystemModel.Loss?
   private let check: Check
   @Indirect private var review: Review
 
@@ -54,8 +56,11 @@ package struct RequirementResult: Sendable {
   /// The `accepted_risks` entry for an unproven (`.notShown`) result. It may have expired.
   package var acceptance: AcceptedRisk? { review.acceptance }
 
-  init(_ kind: RequirementKind, of subject: Subject, _ origin: Origin, _ checked: Conclusion) {
-    (self.kind, check) = (kind, Check(subject, origin, checked))
+  init(
+    _ kind: RequirementKind, of subject: Subject, _ origin: Origin, _ checked: Conclusion,
+    tier: SystemModel.Loss? = nil
+  ) {
+    (self.kind, self.tier, check) = (kind, tier, Check(subject, origin, checked))
     _review = Self.unreviewed
   }
 

@@ -23,8 +23,9 @@ package struct RequirementResults: Sendable {
     all = index.applied(to: checked)
     let requirements = StatedRequirement.all(in: index.graph)
     let origins = Set(all.lazy.filter(\.isStated).map(\.origin))
+    let own = Set(requirements.filter { $0.path[0] == "operations" }.map(\.kind))
     overridden = Set(
-      requirements.filter { $0.path[0] == "operations" }.map { Array($0.path.suffix(2)) }
+      requirements.filter { $0.path[0] == "requirements" && own.contains($0.kind) }.map(\.path)
         .filter { !origins.contains(.stated($0)) })
     lazy var shown = Dictionary(reported.map { ($0.fingerprint, $0) }) { first, _ in first }
     let ignored = Set(suppressed.map(\.fingerprint))

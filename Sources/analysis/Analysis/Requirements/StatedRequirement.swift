@@ -33,6 +33,7 @@ package struct StatedRequirement: Sendable {
     case .ordering: "it is checked where data is written or events are handled, so state it there"
     case .consistency, .session, .staleness:
       "it is checked where data is read, so state it on the readers"
+    case .dataLoss where path[0] == "data": "no operation writes it; add one with it under `writes`"
     default: "it applies to none of the operations"
     }
   }
@@ -58,12 +59,20 @@ package struct StatedRequirement: Sendable {
   static func all(in graph: Graph) -> [StatedRequirement] {
     func all(_ requirements: Stated<Requirements>?, at prefix: [String]) -> [StatedRequirement] {
       guard let requirements = requirements?.value else { return [] }
-      return RequirementKind.allCases.compactMap { kind in
-        requirements.statement(of: kind).map {
+      return RequirementKind.allCases.flatMap { kind -> [StatedRequirement] in
+        let tiers = requirements.tiers(of: kind).compactMap { tier in
+          notation(of: tier.limit.value, zero: kind == .dataLoss ? "none" : "0s").map {
+            (key: tier.key(of: kind), value: $0, span: tier.limit.span)
+          }
+        }
+        let single =
+          requirements.statement(of: kind).map {
+            [(key: kind.rawValue, value: $0.value, span: $0.span)]
+          } ?? []
+        return (tiers.isEmpty ? single : tiers).map { key, value, span in
           .init(
-            path: prefix + ["requirements", kind.rawValue], kind: kind,
-            text: $0.value == "true" ? kind.rawValue : "\(kind.rawValue): \($0.value)",
-            span: $0.span)
+            path: prefix + ["requirements", key], kind: kind,
+            text: value == "true" ? key : "\(key): \(value)", span: span)
         }
       }
     }
@@ -153,6 +162,11 @@ extension Requirements {
     case .invariants, .residency, .budget, .keepFor, .constraints: nil
     }
   }
+}
+
+extension RecoveryTier {
+  /// Its key within the requirements, such as `data_loss.zone`.
+  func key(of kind: RequirementKind) -> String { "\(kind.rawValue).\(failure.rawValue)" }
 }
 
 func notation(of duration: Duration, zero: String = "0s") -> String? {

@@ -47,7 +47,7 @@ struct ThreatIndex: Sendable {
       return (losses ?? []) + (threats[result.kind]?[name] ?? [])
     }
     return (atCauses + findings(around: result)).filter { finding in
-      guard !finding.isPresumed else { return false }
+      guard !finding.isPresumed, !isAboutOtherFailure(finding, than: result) else { return false }
       guard finding.rule.reports.isEmpty else {
         return true
       }
@@ -70,6 +70,7 @@ struct ThreatIndex: Sendable {
       // stricter requirement of the same family.
       let found = findings(around: result).filter {
         $0.rule.severity >= .medium && $0.rule.reports.isEmpty && isRelevant($0, to: result)
+          && !isAboutOtherFailure($0, than: result)
           && !(result.checked.holds
             && explained[ObjectIdentifier($0)]?.contains(result.kind.family) == true)
       }
@@ -80,6 +81,16 @@ struct ThreatIndex: Sendable {
       results[index].attribute(to: finding, concluding: finding.refutation)
     }
     return results
+  }
+
+  private func isAboutOtherFailure(_ finding: Finding, than result: RequirementResult) -> Bool {
+    guard let failure = finding.rule.failure,
+      result.kind == .dataLoss || result.kind.family == .survive
+    else { return false }
+    let survived =
+      result.subject.kind == .operation
+      ? graph.operation(result.subject.name)?.plan.requirements.survive?.value : nil
+    return ![nil, failure].contains(result.tier ?? survived)
   }
 
   /// Whether a finding is relevant to a result. Stale reads and lost updates do not violate
@@ -153,6 +164,9 @@ extension OperationNode {
     if part === self || part === service || part === plan.lock.value { return true }
     if let item = part as? DataNode { return writes.contains(identical: item) }
     guard let component = part as? ComponentNode else { return false }
+    if [.dataLoss, .exactlyOnce].contains(kind), (part as? StoreNode)?.isSwept(for: self) == true {
+      return false
+    }
     // An outbox keeps events while their broker is down.
     let isUptime = kind == .availability || kind == .recoveryTime
     let sent = publishes.filter { !isUptime || ![.outbox, .cdc].contains($0.via.value) }

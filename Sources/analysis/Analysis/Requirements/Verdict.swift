@@ -150,9 +150,13 @@ package struct Verdict: Sendable {
   }
 
   private mutating func addChecks(of analysis: Analysis) {
-    let dismissed =
-      (analysis.findings.filter(\.isAccepted) + analysis.suppressed
-      + analysis.storage.results.outlined).violatedChecks
+    let closed =
+      analysis.findings.filter(\.isAccepted) + analysis.suppressed
+      + analysis.storage.results.outlined
+    let dismissed = Set(
+      closed.compactMap(\.violation).filter { !$0.isConsequence }.flatMap(\.related)
+    )
+    .subtracting(analysis.findings.violatedChecks).union(closed.violatedChecks)
     for check in analysis.verification.checks where !dismissed.contains(check.id) {
       let violations = check.violations.filter(\.matters)
       guard !violations.isEmpty else { continue }

@@ -9,10 +9,13 @@ package enum AcceptedRiskCheck {
   package static func diagnostics(_ analysis: Analysis) -> [Diagnostic] {
     let risks = analysis.description.acceptedRisks.items
     guard !risks.isEmpty else { return [] }
+    let keys = analysis.keyResults
     let rules = Set(
       analysis.knowledge.findings.flatMap { [$0.id] + $0.formerly }
-        + RequirementKind.allCases.map(\.riskID) + [CarriedRisk.moneyID])
-    let subjects = Set(SubjectKind.allCases.flatMap { analysis.facts.all($0).map(\.name) })
+        + RequirementKind.allCases.map(\.riskID) + keys.map(\.riskID) + [CarriedRisk.moneyID])
+    let subjects = Set(
+      SubjectKind.allCases.flatMap { analysis.facts.all($0).map(\.name) } + keys.compactMap(\.owner)
+    )
     var found: [String: Set<String>] = [:]
     for finding in analysis.findings + analysis.suppressed {
       for id in [finding.rule.id] + finding.rule.formerly {
@@ -22,6 +25,9 @@ package enum AcceptedRiskCheck {
     for result in analysis.requirements.all
     where result.isStated && result.conclusion.status == .notShown {
       found[result.kind.riskID, default: []].formUnion(result.names)
+    }
+    for result in keys where result.conclusion.status == .notShown {
+      found[result.riskID, default: []].insert(result.owner ?? "")
     }
     found[CarriedRisk.moneyID] = Set(analysis.toleratedMoneyErrors.map(\.subject))
     return risks.compactMap { risk in

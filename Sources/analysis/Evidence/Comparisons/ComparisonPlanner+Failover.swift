@@ -40,12 +40,18 @@ extension ComparisonPlanner {
     lost.lagMilliseconds = store.lag.milliseconds
     lost.needsOperator = store.regionFailover?.assumption != nil
     lost.totalLoss = { Self.totalLoss(of: store, withRegion: domain.isRegion, $0) }
-    let isManual = store.stated.failover?.value.mode?.value == .manual
+    let manual =
+      store.stated.failover?.value.mode?.value == .manual
+      ? ". Every row has the manual failover of the spec" : ""
+    let delay =
+      store.isAutomatic == false && store.failover.assumption != nil && !domain.isRegion
+      ? ". An operator is assumed to fail over after \(BuiltRun.text(store.failover.milliseconds))"
+      : ""
     return planned(name, options, preference, faults: Self.faults(on: options.map(\.built))) {
       [lost] in
       $0.failover(
         options.contenders(remedy), of: marked(name), losing: lost, clients: region,
-        remark: assuming + (isManual ? ". Every row has the manual failover of the spec" : ""))
+        remark: assuming + manual + delay)
     }
   }
 

@@ -12,9 +12,11 @@ package struct Recommendations: Sendable {
   package struct Step: Sendable {
     let finding: Finding
     let fixes: [SpecFix]
+    /// Whether it is among the first steps, which are the only ones that a report measures.
+    let isLeading: Bool
 
-    package init(finding: Finding, fixes: [SpecFix]) {
-      (self.finding, self.fixes) = (finding, fixes)
+    package init(finding: Finding, fixes: [SpecFix], isLeading: Bool = true) {
+      (self.finding, self.fixes, self.isLeading) = (finding, fixes, isLeading)
     }
   }
 
@@ -163,7 +165,8 @@ package struct ComparisonPlanner: Sendable {
     }
     if recommendations.marksCurrent { add(.replication, analysis.choices.joined(), thirdRegion) }
     var seen: Set<[String]> = []
-    for step in recommendations.steps.prefix(3 * Self.subjectLimit) {
+    for step in recommendations.steps.prefix(3 * Self.subjectLimit) where runsAll || step.isLeading
+    {
       if step.fixes.isEmpty { add(.replication, [step.finding], remoteStandby) }
       let (rule, name) = (step.finding.rule, step.finding.subject.name)
       // Recognize Byzantine and fencing fixes by their rule, because their patches vary or are

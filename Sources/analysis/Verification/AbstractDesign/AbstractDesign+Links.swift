@@ -109,10 +109,13 @@ extension AbstractDesign {
       }
     }
     guard !copies.isEmpty else { return }
-    var sources = upstream(of: index).flatMap { operations[$0].steps.flatMap(\.writes) }.uniqued(
-      on: \.self
-    )
-    .filter { store(of: $0).holdsOriginals }
+    // A relay's mark on the row that it has just published is no change to copy.
+    var sources = upstream(of: index).flatMap { sender in
+      operations[sender].steps.flatMap(\.writes).filter {
+        !operations[sender].marks(cells[$0].item)
+      }
+    }.uniqued(on: \.self)
+      .filter { store(of: $0).holdsOriginals }
     if case .webhook(let sender) = operation.trigger { sources = [cell(forService: sender)] }
     guard sources.count == 1 else { return }
     for copy in copies {
@@ -121,4 +124,14 @@ extension AbstractDesign {
     }
   }
 
+}
+
+extension AbstractDesign.Operation {
+  /// Whether it polls the item, and publishes before it writes.
+  fileprivate func marks(_ item: Int) -> Bool {
+    guard case .poll(item, _) = trigger,
+      let first = steps.firstIndex(where: { !$0.writes.isEmpty })
+    else { return false }
+    return publishes.contains { $0.step.map { $0 < first } == true }
+  }
 }

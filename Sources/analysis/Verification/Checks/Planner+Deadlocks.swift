@@ -22,6 +22,10 @@ extension Planner {
   /// once, as part of the later operation's check.
   func deadlockGroups(operation: Int) -> [Group] {
     plans[operation].lockOrders.flatMap { order -> [Group] in
+      // Each append to a log is a row of its own, for which no other operation waits.
+      guard ![order.held, order.wanted].contains(where: { design.item(of: $0).type == .log }) else {
+        return []
+      }
       let opposite = LockOrder(held: order.wanted, wanted: order.held)
       let rivals = (lockOrders[opposite] ?? []) + (lockOrders[order] ?? []).prefix(1)
       let pairs = rivals.filter { $0 < operation }.map { rival in

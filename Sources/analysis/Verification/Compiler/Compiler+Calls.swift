@@ -85,7 +85,15 @@ extension Compiler {
     if step.repeatTargets[service]?.isCertain == true { return false }
     if step.isIdempotent == true { return true }
     guard step.hasKey || operation.hasKey && step.isIdempotent == nil else {
-      return isIdempotent(step)
+      // A durable workflow repeats a step with the same arguments, which include the key that the
+      // callee's operations require. A caller that starts the workflow again does not.
+      let callee = design.services[service]
+      let passesKey =
+        operation.progress == .durable && operation.attempts ?? 1 == 1 && !operation.hasCallers
+        && operation.trigger == .request && operation.isRepeatedByUsers != true
+        && (step.isIdempotent ?? operation.isIdempotent) == nil && !callee.isExternal
+        && callee.deduplicates == true
+      return passesKey || isIdempotent(step)
     }
     let isAssured = operation.isIdempotent == true || design.practices.idempotency == true
     return has(

@@ -1,5 +1,6 @@
 import Diagnostics
 import Expressions
+import SystemModel
 import YAMLDocument
 
 extension EntryReader {
@@ -30,7 +31,8 @@ extension EntryReader {
         "id", "title", "category", "severity", "for", "let", "when", "unless", "harm", "message",
         "why", "instead", "except", "points", "sources", "counterexample",
         "unless_found", "formerly", "pressing", "cause", "caution",
-        "conflict", "search", "refuted_by", "refuted_if", "threatens", "spares", "reports",
+        "conflict", "search", "refuted_by", "refuted_if", "threatens", "spares", "failure",
+        "reports",
         "examples",
       ] + ResolutionKey.names,
       required: ["id", "category", "severity", "for"]
@@ -99,7 +101,8 @@ extension EntryReader {
       searchKinds: searchKinds(fields["search"], title: title, category: category, in: environment),
       refutedBy: texts(fields["refuted_by"], "refuted_by").compactMap { text($0, "a property") },
       refutedIf: condition(fields["refuted_if"], in: environment),
-      threatens: requirementKinds(fields["threatens"]), spares: spares(fields["spares"]))
+      threatens: requirementKinds(fields["threatens"]), spares: spares(fields["spares"]),
+      failure: word(fields["failure"], "failure", as: Loss.self))
   }
 
   private func searchKinds(

@@ -27,6 +27,9 @@ package struct Direction: Sendable {
   /// The spec edits that implement the decision, each as `SECTION.KEY` or `SECTION.KEY: VALUE`.
   fileprivate let sets: [String]
 
+  /// The adviser's options that make the decision, each as `TABLE.OPTION`.
+  package let answers: [String]
+
   /// Whether a patch makes one of the edits in `sets`; `nil` if the patch or `sets` is empty.
   package func isTaken(by edits: [SpecEdit]) -> Bool? {
     guard !sets.isEmpty, !edits.isEmpty else { return nil }
@@ -51,6 +54,7 @@ extension EntryReader {
       node, of: "a direction",
       known: [
         "topic", "rules", "categories", "for", "when", "do", "why", "drill", "rollback", "sets",
+        "answers",
       ],
       required: ["topic", "do", "why"])
     func names(_ key: String) -> [(String, YAMLNode)] {
@@ -69,6 +73,7 @@ extension EntryReader {
     return Direction(
       topic: topic, findings: (rules + categories).map(\.0), subject: kind, when: when,
       decision: decision, why: why, drill: text(fields["drill"], "drill"),
-      rollback: text(fields["rollback"], "rollback"), sets: names("sets").map(\.0))
+      rollback: text(fields["rollback"], "rollback"), sets: names("sets").map(\.0),
+      answers: names("answers").map(\.0))
   }
 }

@@ -117,6 +117,8 @@ public final class FindingRule: KnowledgeEntry {
   var threatens: [RequirementKind]? { texts.value.threatens }
   /// For a threatened requirement, the condition on an operation under which a finding leaves it intact.
   package var spares: [RequirementKind: Program] { texts.value.spares }
+  /// The failure that the rule is about. Its findings leave the results for other failures intact.
+  package var failure: Loss? { texts.value.failure }
   /// The description of the conflict, if the rule reports conflicting requirements.
   package var conflict: ConflictText? { texts.value.conflict }
 
@@ -143,6 +145,7 @@ public final class FindingRule: KnowledgeEntry {
     let refutedIf: Program?
     let threatens: [RequirementKind]?
     let spares: [RequirementKind: Program]
+    let failure: Loss?
 
     init(
       title: String, category: String, causes: [String], pressing: Program?, harm: TextTemplate?,
@@ -152,7 +155,7 @@ public final class FindingRule: KnowledgeEntry {
       sources: [Source],
       counterexample: String?, formerly: [String], unlessFound: [String],
       conflict: ConflictText?, searchKinds: [SearchKind], refutedBy: [String], refutedIf: Program?,
-      threatens: [RequirementKind]?, spares: [RequirementKind: Program]
+      threatens: [RequirementKind]?, spares: [RequirementKind: Program], failure: Loss?
     ) {
       self.title = title
       self.category = category
@@ -175,6 +178,7 @@ public final class FindingRule: KnowledgeEntry {
       self.refutedIf = refutedIf
       self.threatens = threatens
       self.spares = spares
+      self.failure = failure
     }
   }
 }

@@ -32,4 +32,10 @@ extension ComponentNode {
     let failover = (self as? StoreNode)?.value.failover ?? (self as? ServiceNode)?.value.failover
     return [failover?.value.timeout?.value, detectorTimeout].compactMap(\.self).max()
   }
+
+  /// The stated time of a failover to another region.
+  package var regionFailoverTimeout: Duration? {
+    ((self as? StoreNode)?.value.failover ?? (self as? ServiceNode)?.value.failover)?.value
+      .regionTimeout?.value
+  }
 }

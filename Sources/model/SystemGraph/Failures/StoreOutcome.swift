@@ -10,7 +10,7 @@ package struct StoreOutcome: Sendable {
   /// The automatic action that ends a pause.
   package enum Recovery: Comparable, Sendable {
     case standbyReplacement, election, promotion
-    /// The promotion of an asynchronous replica outside the region that holds the voters.
+    /// The promotion of a replica in another region, if that has no vote or takes its own time.
     case remotePromotion
   }
 

@@ -68,6 +68,8 @@ package struct StoreShape: Hashable, Sendable {
   package var flush: String?
   package var loses: String?
   package var failoverSeconds: Double?
+  /// The stated time of a failover to another region.
+  package var regionFailoverSeconds: Double?
   /// The time to replace the single standby that writes wait for.
   package var standbySeconds: Double?
   /// The mean time without a leader, if the election timeouts are known.
@@ -161,6 +163,7 @@ package struct StoreShape: Hashable, Sendable {
     isFlushedEachWrite = provided[.flush].map { $0 == "each-write" } ?? true
     loses = provided[.losesAcknowledged]
     failoverSeconds = store.failoverTimeout?.inSeconds
+    regionFailoverSeconds = store.regionFailoverTimeout?.inSeconds
     standbySeconds = provided[.standbyWait].flatMap { SettingType.duration($0) }?.inSeconds
     crossesRegions = value.failover?.value.crossesRegions
     hasUnplacedObservers =

@@ -305,7 +305,8 @@ package struct StoreUnderFailure {
     if shape.hasUnplacedObservers, voters.count(where: isUp) * 2 < voters.count {
       return StoreOutcome(state: .unknown, lacksMajority: true)
     }
-    return StoreOutcome(state: .pauses(isRemote ? .remotePromotion : .promotion))
+    let isRegional = isRemote || leavesRegion && shape.regionFailoverSeconds != nil
+    return StoreOutcome(state: .pauses(isRegional ? .remotePromotion : .promotion))
   }
 
   /// Returns the outcome of a write that waits for one designated standby, and so blocks while that
@@ -365,7 +366,9 @@ package struct StoreUnderFailure {
     guard !hasPrimary, write.quorum.inRegion == nil, shape.replication != "async",
       let quorum = shape.scheme.writeQuorum
     else { return false }
-    return lostReplicas(shape.isConsensus ? instance.voters : instance.holders) >= quorum
+    // A mirror in another region acknowledges no write.
+    let hasVoters = shape.isConsensus || shape.scheme.home != nil
+    return lostReplicas(hasVoters ? instance.voters : instance.holders) >= quorum
   }
 
   private func loses(

@@ -481,7 +481,9 @@ extension StoreNode {
 
   /// The number of replicas of each item that count toward a quorum, which excludes learners.
   package var votingReplicas: Int? {
-    copies.map { isPlaced ? min($0, max(nodes.voters.count, 1)) : $0 }
+    let home = provided.has(.votesInOneRegion) ? nodes.leader?.region : nil
+    let voters = nodes.voters.count { home == nil || $0.place.region == home }
+    return copies.map { isPlaced ? min($0, max(voters, 1)) : $0 }
   }
 
   /// The number of data-bearing replicas of each item, capped at the number of nodes.

@@ -1,19 +1,9 @@
+import Knowledge
 import TextFormatting
 
 /// Whether a requirement holds, on a whole path or on a part of it, and why.
 package struct Conclusion: Sendable {
-  /// The cases are ordered from best to worst.
-  package enum Status: Comparable, Sendable, CaseIterable {
-    /// A named mechanism guarantees the requirement.
-    case met
-    /// The requirement holds if an unenforced duration or rate stays within a limit, and its
-    /// typical value is at most a tenth of that limit.
-    case metIf
-    /// The requirement depends on a protocol that the spec only names under `outline`.
-    case toImplement
-    case notShown
-    case notMet
-  }
+  package typealias Status = RequirementStatus
 
   package enum Basis: String, Sendable {
     case mechanism, estimate

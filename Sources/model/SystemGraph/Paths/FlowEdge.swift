@@ -176,7 +176,7 @@ extension OperationNode {
   }
 
   fileprivate func loss(of sent: OperationPlan.Publication) -> Conclusion? {
-    guard plan.repairers.timely.isEmpty, sent.store?.isRefilledBySweeper != true else { return nil }
+    guard plan.repairers.timely.isEmpty, sent.store?.isSwept(sent.event) != true else { return nil }
     if let broker = sent.store, flag(.unconfirmed, of: broker) == true {
       return .notMet(
         "\(code(sent.event)) counts as sent although \(broker.label) has not acknowledged it",

@@ -93,8 +93,12 @@ package struct PlanResolver: Sendable {
     if let period = operation.period?.value, period > shared.staleness?.value.duration ?? .zero {
       shared.staleness = nil
     }
+    var own = value.requirements?.value
+    let survived = (own?.survive ?? shared.survive)?.value
+    own?.selectTiers(surviving: survived)
+    shared.selectTiers(surviving: survived)
     shared.dataLoss = operation.dataLossOfItems(orElse: shared.dataLoss)
-    plan.requirements = value.requirements?.value.completed(with: shared) ?? shared
+    plan.requirements = own?.completed(with: shared) ?? shared
     for (index, link) in plan.consumes.enumerated() {
       plan.consumes[index].isKeyed = eventKeys[link.event] ?? .unknown
     }
@@ -454,8 +458,7 @@ extension Requirements {
     inherit(\.onPartition)
     inherit(\.availability)
     inherit(\.latency)
-    inherit(\.dataLoss)
-    inherit(\.recoveryTime)
+    all.inheritObjectives(from: shared)
     inherit(\.survive)
     inherit(\.tolerateFaults)
     inherit(\.byzantine)

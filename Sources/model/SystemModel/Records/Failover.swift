@@ -8,6 +8,7 @@ package struct Failover: Record {
   package var fencing: Stated<FailoverFencing>?
   package var crossRegion: Stated<Bool>?
   package var regionMode: Stated<FailoverMode>?
+  package var regionTimeout: Stated<Duration>?
 
   package init() {}
 
@@ -31,6 +32,10 @@ package struct Failover: Record {
       "region_mode", \.regionMode,
       "How a failover to another region is triggered, if it differs from `mode`.",
       affects: [.survive, .onPartition, .tolerateFaults])
+    Field(
+      "region_timeout", \.regionTimeout, bounds: .positive,
+      "Time that a failover to another region takes, if it differs from `timeout`; for a manual one, as rehearsed.",
+      affects: [.recoveryTime])
   }
 }
 

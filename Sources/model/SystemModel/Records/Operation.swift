@@ -31,6 +31,7 @@ package struct Operation: Record {
   package var every: Stated<Duration>?
   package var readsFrom: Stated<ReadTarget>?
   package var rate: Stated<Rate>?
+  package var rateLimit: Stated<Rate>?
   package var idempotent: Stated<Bool>?
   package var key: Stated<IdempotencyKey>?
   package var commutative: Stated<Bool>?
@@ -156,6 +157,10 @@ package struct Operation: Record {
     Field(
       "rate", \.rate, bounds: .positive, "Request rate of the operation at peak.",
       affects: [.survive, .latency, .availability, .deadline, .exactlyOnce, .budget])
+    Field(
+      "rate_limit", \.rateLimit, bounds: .positive,
+      "For a consumer: the most messages that all of its workers together start; the rest wait in the queue.",
+      affects: [.deadline, .staleness])
     Field(
       "idempotent", \.idempotent,
       "Whether running the operation twice has the same effect as running it once.",

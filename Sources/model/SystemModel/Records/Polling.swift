@@ -4,6 +4,7 @@ package struct Polling: Record {
   package var cursor: Stated<PollingCursor>?
   package var state: StatedList<String> = .init()
   package var olderThan: Stated<Duration>?
+  package var heartbeat: Stated<Duration>?
   package var dueWithin: Stated<Duration>?
   package var lease: Stated<Duration>?
   package var blocksKey: Stated<Bool>?
@@ -23,6 +24,10 @@ package struct Polling: Record {
       "older_than", \.olderThan, bounds: .positive,
       "Time that a row must have been in its state before the poll selects it.",
       affects: [.consistency, .atomicity])
+    Field(
+      "heartbeat", \.heartbeat, bounds: .positive,
+      "Interval at which a worker refreshes its row; `older_than` then counts from the last refresh.",
+      affects: [])
     Field(
       "due_within", \.dueWithin, bounds: .positive,
       "Longest wait for a row's due time, before which the poll does not select it.", affects: [])

@@ -19,5 +19,12 @@ package enum RequirementKind: String, Sendable, CaseIterable {
   }
 
   /// The ID to list in `accepted_risks` to accept a "not shown" result for this requirement.
-  package var riskID: String { rawValue.replacing("_", with: "-") + "-not-shown" }
+  package var riskID: String { Self.riskID(of: rawValue) }
+}
+
+extension RequirementKind {
+  /// The ID that accepts a "not verified" result of the requirement or key with this name.
+  package static func riskID(of key: String) -> String {
+    key.replacing("_", with: "-") + "-not-shown"
+  }
 }

@@ -1,6 +1,8 @@
 // swift-format-ignore-file: AllPublicDeclarationsHaveDocumentation
 // Each property is documented in its `Field` declaration.
 
+import YAMLDocument
+
 /// The guarantees that an operation must provide.
 package struct Requirements: Record {
   package var consistency: Stated<ModelName>?
@@ -13,6 +15,8 @@ package struct Requirements: Record {
   package var latency: Stated<Percentiles>?
   package var dataLoss: Stated<DataLoss>?
   package var recoveryTime: Stated<Duration>?
+  var dataLossTiers: DataLossTiers?
+  var recoveryTimeTiers: RecoveryTimeTiers?
   package var survive: Stated<Loss>?
   package var tolerateFaults: Stated<Int>?
   package var byzantine: Stated<Bool>?
@@ -46,12 +50,12 @@ package struct Requirements: Record {
       "Availability SLO, as a fraction of requests or of time.", affects: [.availability])
     Field("latency", \.latency, "Latency SLO, by percentile.", affects: [.latency])
     Field(
-      "data_loss", \.dataLoss,
-      "Recovery point objective (RPO): how much recently acknowledged data a disaster may lose, as a duration; `none` means zero.",
+      "data_loss", \.writtenDataLoss,
+      "Recovery point objective (RPO): how much recently acknowledged data a disaster may lose, as a duration; `none` means zero. A map gives one for each failure.",
       affects: [.dataLoss])
     Field(
-      "recovery_time", \.recoveryTime,
-      "Recovery time objective (RTO): the time allowed to restore service after a disaster.",
+      "recovery_time", \.writtenRecoveryTime,
+      "Recovery time objective (RTO): the time allowed to restore service after a disaster. A map gives one for each failure.",
       affects: [.dataLoss, .recoveryTime])
     Field(
       "survive", \.survive,
@@ -71,6 +75,12 @@ package struct Requirements: Record {
       "deadline", \.deadline, bounds: .positive,
       "Time within which background work must finish after it is due or triggered.",
       affects: [.deadline])
+  }
+
+  package static func read(_ node: YAMLNode, by reader: inout DescriptionReader) -> Requirements? {
+    guard var requirements = readFields(node, by: &reader) else { return nil }
+    requirements.selectTiers(surviving: requirements.survive?.value)
+    return requirements
   }
 }
 

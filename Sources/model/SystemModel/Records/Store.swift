@@ -13,6 +13,7 @@ package struct Store: Record {
   var replication: Stated<Replication>?
   package var shards: Stated<Int>?
   package var failover: Stated<Failover>?
+  package var monitoredLag: Stated<Duration>?
   package var guarantees: Stated<Guarantees>?
   package var unit: Stated<DeploymentUnit>?
   package var backups: Stated<Backups>?
@@ -73,6 +74,10 @@ package struct Store: Record {
         .consistency, .ordering, .survive, .availability, .onPartition, .dataLoss, .recoveryTime,
         .tolerateFaults,
       ])
+    Field(
+      "monitored_lag", \.monitoredLag, bounds: .positive,
+      "Replication lag that monitoring shows the store to stay below, and at which an alert fires.",
+      affects: [.dataLoss, .staleness])
     Field(
       "guarantees", \.guarantees,
       "Guarantees of the store; specify them for a custom product, or if you have measured them.",

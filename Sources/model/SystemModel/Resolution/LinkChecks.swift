@@ -46,6 +46,13 @@ struct LinkChecks {
       reportUnknown(item, "data item", in: ["data"], &reader)
     }
     for invoked in entry.value.invokes { check(invoked, of: entry.value, &reader) }
+    if let limit = entry.value.rateLimit, entry.value.consumes.isEmpty {
+      reader.report(
+        "`rate_limit` is only for an operation that consumes events", at: limit.keySpan,
+        help:
+          "`rate` is the load at peak; a limit that is enforced is `load_shedding: true`, or `rate_limit` on a service that is called"
+      )
+    }
     if let scope = entry.value.durationPer, entry.value.consumes.isEmpty, entry.value.batch == nil {
       reader.warn(
         "`duration_per` has no effect on an operation that consumes no event", at: scope.keySpan,

@@ -130,7 +130,7 @@ advice:
   - {for: operation.external, say: "a third party is a service, and not an operation: `services: {NAME: {external: true}}`"}
   - for: retry-policy.times retry-policy.max retry-policy.count retry-policy.max-retries retry-policy.limit
     say: "write `attempts: N` if the number includes the first attempt, or else just `retries: N`"
-  - for: operation.rate-limit operation.min-rate
+  - for: operation.min-rate
     say: "`rate` is the load at peak; a limit that is enforced is `load_shedding: true`, or `rate_limit` on a service that is called"
   - {for: service.type service.kind, say: "a third party has `external: true`, and an old system `legacy: true`; to keep it as a note, write `x-type`"}
   - {for: coordination.timeout, say: "the time after which the lock expires is `lease: {ttl: 30s}`; the wait for it is not analyzed"}

@@ -45,10 +45,28 @@ package final class FailureEffects: Sendable {
         return (part as? ServiceNode)?.isExternal == false && !part.places.isEmpty
           && part.places.allSatisfy(domain.contains)
       }
-      return store.isDeployedPerSite && StoreShape(store).ownership != .nothing
+      return store.isDeployedPerSite && !continues(node, on: store, without: domain)
         || store.tolerance?.writesContinue(without: domain.contains) == false
           && !store.isDeployedPerSite
         || !store.watchedBy.isEmpty && !StoreShape(store).hasDetectors(without: [domain])
+    }
+  }
+
+  /// Whether an operation can use another instance of a store that each site has for itself.
+  private func continues(_ node: OperationNode, on store: StoreNode, without domain: Place) -> Bool
+  {
+    switch StoreShape(store).ownership {
+    case .nothing: true
+    case .records:
+      !node.readStores.contains(identical: store) && !store.allPlaces.allSatisfy(domain.contains)
+    case .items: false
+    }
+  }
+
+  /// The service that takes over from a component after the loss of its region.
+  func standIn(for part: ComponentNode, outside region: String) -> ServiceNode? {
+    graph.services.first {
+      $0.value.standsInFor?.value.text == part.name && $0.places.contains { $0.region != region }
     }
   }
 
@@ -67,10 +85,7 @@ package final class FailureEffects: Sendable {
     let canMove = moved.allSatisfy { part in
       guard loss.kind == .region else { return true }
       guard let store = part as? StoreNode else {
-        return graph.services.contains {
-          $0.value.standsInFor?.value.text == part.name
-            && $0.places.contains { $0.region != loss.name }
-        }
+        return standIn(for: part, outside: loss.name) != nil
       }
       return promoted.contains(identical: store) || store.hasBackups(outside: .region) == true
     }

@@ -19,7 +19,7 @@ extension FailureOutcome {
           shape.failoverSeconds ?? shape.electionSeconds ?? assumed[.consensusFailover]
         case .promotion: promotion ?? shape.electionSeconds ?? assumed[.automaticFailover]
         // Ignore the product's own failover time, which applies only inside a region.
-        case .remotePromotion: promotion ?? assumed[.manualFailover]
+        case .remotePromotion: shape.regionFailoverSeconds ?? promotion ?? assumed[.manualFailover]
         }
       self.init(state: .pauses, pauseSeconds: seconds)
     }

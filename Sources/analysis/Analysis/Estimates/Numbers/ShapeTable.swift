@@ -210,7 +210,7 @@ struct ShapeTable: Sendable {
     }
     route.refilled = route.consumes.filter { (nodes[$0] as? StoreNode)?.isRefilledByOutbox == true }
     route.refilled += nodes.indices.filter {
-      (nodes[$0] as? StoreNode)?.isRefilledBySweeper == true
+      (nodes[$0] as? StoreNode)?.isSwept(for: operation) == true
     }
     route.isInProcess = operation.isInProcess
     route.isInMemory = operation.isInMemory

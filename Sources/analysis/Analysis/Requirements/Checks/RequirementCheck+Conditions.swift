@@ -19,11 +19,34 @@ extension RequirementCheck {
       (outlasting ? interruption(of: lag, beyond: slack, fix: fix) : nil)
         ?? backlog(of: lag, beyond: slack, fix: fix)
     }
-    return worst(refutations)
+    return worst(refutations) ?? monitored(lags, within: slack)
       ?? .assuming(
         "\(subjects) \(lags.count == 1 ? "lags" : "together lag") by less than \(durationText(slack))",
-        usual: assumed[.lagTail], breakEven: slack, remedy: remedy
+        usual: assumed[.lagTail], breakEven: slack,
+        remedy: lags.allSatisfy { $0.store != nil }
+          ? "measure the lag and set `monitored_lag`, or \(remedy)" : remedy
       ).with(caveat: .unenforcedLag)
+  }
+
+  /// Compares the lags with `slack` seconds, if each is that of a store with a `monitored_lag`.
+  private func monitored(_ lags: [DataAge.Lag], within slack: Double) -> Conclusion? {
+    let limits = lags.compactMap { lag in
+      lag.store.flatMap(graph.store).flatMap {
+        Wait($0.value.monitoredLag, "monitored_lag", of: $0)
+      }
+    }
+    guard !limits.isEmpty, limits.count == lags.count else { return nil }
+    let subjects = English.list(unique(lags.map(\.subject)))
+    guard limits.seconds <= slack else {
+      return .notMet(
+        "\(subjects) can lag by \(limits.text)",
+        fix: "Bring the lag below \(durationText(slack)), and lower `monitored_lag` to match."
+      ).with(ratio: limits.seconds / slack)
+    }
+    return .metIf(
+      "the lag of \(subjects) stays under its monitored \(durationText(limits.seconds))"
+    )
+    .with(ratio: limits.seconds / slack, caveat: .unenforcedLag)
   }
 
   /// Checks whether a run time limit, outage or pause keeps a job from refreshing a copy on time.

@@ -30,8 +30,10 @@ extension RequirementCheck {
         graph.description.requirements?.value.dataLoss, .stated(["requirements", "data_loss"])
       )
     }
-    guard let bound = stated?.value.duration ?? (isInferred && results.isEmpty ? .zero : nil),
-      bound < .endless,
+    let isOpen =
+      isInferred && results.isEmpty && node.plan.requirements.tiers(of: .dataLoss).isEmpty
+    guard let bound = stated?.value.duration ?? (isOpen ? .zero : nil), bound < .endless,
+      !node.isTier(stated?.span),
       let conclusion = completed(dataLoss(of: node, within: bound.inSeconds), .dataLoss, of: node)
     else { return results }
     results.append(
@@ -41,10 +43,14 @@ extension RequirementCheck {
 
   /// Checks the RPO in each store that an acknowledged request reaches.
   ///
-  /// - Parameter item: The item to check. If `nil`, checks all items without an RPO of their own.
-  func dataLoss(of node: OperationNode, within bound: Double, item: DataNode? = nil) -> Conclusion?
-  {
-    let level = node.plan.requirements.survive?.value
+  /// - Parameters:
+  ///   - item: The item to check. If `nil`, checks all items without an RPO of their own.
+  ///   - tier: The failure, if it is not the one that the operation must survive.
+  func dataLoss(
+    of node: OperationNode, within bound: Double, item: DataNode? = nil,
+    after tier: SystemModel.Loss? = nil
+  ) -> Conclusion? {
+    let level = tier ?? node.plan.requirements.survive?.value
     let isOwn = node.states(.dataLoss) || node.states(.survive) && level == .powerLoss
     let buffer = budgets(of: node).first { $0.kind == .dataLoss }
     if let buffer, buffer.demand.low > bound { return Conclusion(exceeding: buffer) }
@@ -78,13 +84,15 @@ extension RequirementCheck {
     }
     let edges = commits + paths.edges + (keepsInput ? node.inputs : [])
     let kept = edges.flatMap { edge -> [Conclusion?] in
-      func keeping(_ stores: [StoreNode], _ user: OperationNode) -> [Conclusion?] {
+      func keeping(_ stores: [StoreNode], _ user: OperationNode, event: String? = nil)
+        -> [Conclusion?]
+      {
         // For background work, skip on-device stores. Data that they lose counts against the RPO of
         // the client's request instead.
         stores.filter {
           user.isRequest || !$0.nodes.regions.contains(where: graph.devices.contains)
         }.map {
-          $0.isRefilledBySweeper
+          event.map($0.isSwept) == true
             ? .met("a sweeper sends again what \($0.label) loses")
             : durability(in: $0, for: user, within: slack, surviving: level)
         }
@@ -107,7 +115,7 @@ extension RequirementCheck {
       case .publish(let sender, let sent):
         return sent.store == nil
           ? [.omitted("publishes.\(sent.event).to", of: sender)]
-          : keeping(edge.stores, sender) + [missingLink(after: sent, by: sender)]
+          : keeping(edge.stores, sender, event: sent.event) + [missingLink(after: sent, by: sender)]
       case .deliver(_, let taken) where taken.store?.isRefilledByOutbox == true:
         return [.met("the outbox keeps \(code(taken.event))").with(ratio: -1)]
       case .deliver(let consumer, let taken):
@@ -115,7 +123,7 @@ extension RequirementCheck {
         let senders = flow.edges(into: edge.from).lazy.compactMap(\.from.operation).filter {
           $0.value.settings != nil
         }
-        return keeping(edge.stores, senders.first ?? consumer)
+        return keeping(edge.stores, senders.first ?? consumer, event: taken.event)
       case .call, .read, .poll, .copy: return []
       }
     }
@@ -143,7 +151,7 @@ extension RequirementCheck {
     else { return [] }
     return node.publishes.map { sent in
       guard let broker = sent.store else { return .omitted("publishes.\(sent.event).to", of: node) }
-      guard !broker.isRefilledBySweeper, !broker.isRefilledByOutbox else { return nil }
+      guard !broker.isSwept(sent.event), !broker.isRefilledByOutbox else { return nil }
       let kept = durability(in: broker, for: node, within: bound, surviving: level)
       return kept.unexamined == nil ? nil : kept
     }

@@ -207,7 +207,7 @@ extension RequirementCheck {
   private func loss(on edge: FlowEdge) -> Conclusion {
     if let loss = edge.loss ?? worst([expiry(on: edge)]) { return loss }
     guard case .publish(let sender, let sent) = edge, let broker = sent.store,
-      !broker.isRefilledBySweeper
+      !broker.isSwept(sent.event)
     else { return .satisfied }
     if sent.via.value == nil, !sender.writes.isEmpty, !sender.isResumed, practices["outbox"] != true
     {

@@ -364,9 +364,11 @@ extension RequirementCheck {
         unrated.isEmpty
         ? "" : "; an assumed availability of \(unrated.labels) lowers it to \(attained)"
       let shown = unrated.isEmpty ? attained : "\(NumberText.percent(own)) for its own parts"
-      return .notShown("the estimate of \(shown) is too close to the target to decide\(assumption)")
-        .with(
-          basis: .estimate)
+      return .notShown(
+        "the estimate of \(shown) is too close to the target to decide\(assumption); state the measured `availability` of each part"
+      )
+      .with(
+        basis: .estimate)
     }
     if numbers.needsRestart {
       return .notShown("the time to restart a service that does not reconnect is unknown")

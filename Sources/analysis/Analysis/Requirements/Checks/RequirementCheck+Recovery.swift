@@ -15,11 +15,10 @@ extension RequirementCheck {
   /// The longest failover that a provider in the catalog documents, in seconds.
   private static let slowestManagedFailover = 600.0
 
-  /// The outcomes of the failures that the operation must survive (by default, node failures). Site
-  /// outages are excluded, because a site's clients fail with it.
-  private func outcomes(of node: OperationNode) -> [Outcome] {
-    let kinds = node.plan.requirements.survive?.value.failureKinds ?? [.node]
-    return numbers(of: node).losses(of: kinds).filter {
+  /// The outcomes of the failures up to a size, by default of a node. Site outages are excluded,
+  /// because a site's clients fail with it.
+  private func outcomes(of node: OperationNode, upTo level: SystemModel.Loss?) -> [Outcome] {
+    numbers(of: node).losses(of: (level ?? .node).failureKinds).filter {
       $0.loss.kind != .region
         || graph.description.topology?.value.regions[$0.loss.name]?.value.kind == nil
     }
@@ -82,7 +81,8 @@ extension RequirementCheck {
       .omitted("failover", of: $0)
     }
       ?? .notShown(
-        "dsdesign cannot tell whether a failover succeeds without \(code(open.loss.name))")
+        "dsdesign cannot tell whether a failover succeeds without \(code(open.loss.name)); state `guarantees.fails_over`, and where each failure detector `runs_in`"
+      )
   }
 
   func survival(of node: OperationNode) -> Conclusion? {
@@ -91,7 +91,7 @@ extension RequirementCheck {
       return dataLoss(
         of: node, within: node.plan.requirements.dataLoss?.value.duration.inSeconds ?? 0)
     }
-    let (outcomes, parts) = (outcomes(of: node), components(of: node))
+    let (outcomes, parts) = (outcomes(of: node, upTo: level), components(of: node))
     let own = parts.filter { ($0 as? ServiceNode)?.isExternal != true }
     let servers = own.filter {
       $0.places.isEmpty || !$0.places.allSatisfy { singleMachines.contains($0.region) }
@@ -113,6 +113,7 @@ extension RequirementCheck {
         ).with(ratio: pause / (pause + 1))
       ], stopped,
       [siteOutage(of: node), uncertainty(of: node, in: outcomes)],
+      level == .region ? node.consumes.map { strandedRows(of: node, awaiting: $0) } : [],
       level == .node ? [] : own.map(unplacedDetector),
       servers.map { redundancy(of: $0, surviving: level) },
       own.map { capacity(of: $0, surviving: level, outcomes) },
@@ -147,7 +148,9 @@ extension RequirementCheck {
       return .met("after the loss of a region, an operator moves \(moved.labels)").with(
         ratio: 1, caveat: .needsOperator)
     }
-    guard let limit = node.plan.requirements.recoveryTime?.value.inSeconds,
+    guard
+      let limit = node.plan.requirements.recoveryTime(after: loss.kind == .node ? .node : .zone)?
+        .value.inSeconds,
       moved.allSatisfy({ ($0 as? StoreNode)?.hasStandby(outside: loss) == true }),
       let promotion = worst(moved.map { manualRecovery(of: $0, from: loss, within: limit) })
     else { return nil }
@@ -234,43 +237,11 @@ extension RequirementCheck {
       fix: "Give \(lock.label) a `lease`.")
   }
 
-  /// Checks the time until a sweeper notices a row that a crashed worker had claimed. It counts against
-  /// the worker's own `recovery_time`, or else against its `deadline`.
-  func crashedWorker(of node: OperationNode, _ kind: RequirementKind) -> Conclusion? {
-    let requirements = node.plan.requirements
-    guard kind == (requirements.recoveryTime == nil ? .deadline : .recoveryTime), node.states(kind),
-      let limit = (requirements.recoveryTime ?? requirements.deadline)?.value.inSeconds,
-      let poll = node.value.polls?.value, poll.lease == nil,
-      let item = graph.item(poll.data.value.text),
-      let claimed = node.plan.writes.first(where: { $0.item === item })?.newState,
-      !poll.state.values.contains(claimed),
-      node.plan.writes.contains(where: { $0.states.contains(claimed) })
-    else { return nil }
-    let sweeps = item.writers.compactMap { sweeper -> [Wait]? in
-      guard let sweep = sweeper.value.polls?.value, sweep.data.value == poll.data.value,
-        sweep.state.values.contains(claimed)
-      else { return nil }
-      return [Wait(sweep.olderThan, "polls.older_than", of: sweeper), sweeper.interval].compactMap(
-        \.self)
-    }
-    guard let fastest = sweeps.min(by: { $0.seconds < $1.seconds }) else {
-      return node.value.progress?.value == .durable || !node.plan.repairers.timely.isEmpty
-        ? nil
-        : .notShown(
-          "no job selects a row that a crash of \(node.label) leaves \(code(claimed))", at: node)
-    }
-    guard fastest.seconds > limit else { return nil }
-    return .notMet(
-      "a crash of \(node.label) leaves a row \(code(claimed)) for \(fastest.text)", at: node,
-      fix: "Have \(node.label) renew a short lease while it works (`polls.lease`), or sweep sooner."
-    ).with(ratio: fastest.seconds / limit)
-  }
-
   // MARK: Recovery time
 
-  func recoveryTime(of node: OperationNode) -> Conclusion? {
-    guard let limit = node.plan.requirements.recoveryTime?.value.inSeconds else { return nil }
-    let level = node.plan.requirements.survive?.value
+  func recoveryTime(of node: OperationNode, within limit: Double, after level: SystemModel.Loss?)
+    -> Conclusion?
+  {
     let parts = components(of: node).filter { ($0 as? ServiceNode)?.isExternal != true }
     guard level != .powerLoss else {
       return worst(
@@ -284,7 +255,7 @@ extension RequirementCheck {
           ])
         })
     }
-    let outcomes = outcomes(of: node)
+    let outcomes = outcomes(of: node, upTo: level)
     let stopped = outcomes.filter { $0.outcome.state == .refuses }.flatMap {
       loss, outcome -> [Conclusion?] in
       if outcome.needsRestart, limit >= Self.fastestOperator {
@@ -381,7 +352,8 @@ extension RequirementCheck {
     if failover?.mode?.value == .manual
       || level == .region && failover?.regionMode?.value == .manual
     {
-      return byOperator("fails \(service.label) over", service, within: limit)
+      return byOperator(
+        "fails \(service.label) over", service, within: limit, acrossRegions: level == .region)
     }
     let waits =
       service.takeover.isEmpty
@@ -396,13 +368,19 @@ extension RequirementCheck {
   {
     guard let store = part as? StoreNode else {
       guard let service = part as? ServiceNode, loss.kind == .node, service.isReplaced else {
-        return byOperator("replaces \(part.label)", part, within: limit)
+        let standIn = loss.kind == .region ? failures.standIn(for: part, outside: loss.name) : nil
+        let isTimed = (standIn?.regionFailoverTimeout ?? standIn?.failoverTimeout) != nil
+        return byOperator(
+          "replaces \(part.label)", isTimed ? standIn : part, within: limit,
+          acrossRegions: loss.kind == .region)
       }
       return service.takeover.isEmpty && service.coldStart == nil
         ? .omitted("capacity.cold_start", of: part) : nil
     }
     if store.hasStandby(outside: loss) {
-      return byOperator("promotes a replica of \(store.label)", store, within: limit)
+      return byOperator(
+        "promotes a replica of \(store.label)", store, within: limit,
+        acrossRegions: loss.kind == .region)
     }
     guard store.value.backups?.value.areTaken?.value != false else {
       return .notMet(
@@ -418,10 +396,11 @@ extension RequirementCheck {
       .with(caveat: .needsOperator)
   }
 
-  private func byOperator(_ action: String, _ part: ComponentNode?, within limit: Double)
-    -> Conclusion
-  {
-    let stated = part?.failoverTimeout?.inSeconds ?? 0
+  private func byOperator(
+    _ action: String, _ part: ComponentNode?, within limit: Double, acrossRegions: Bool = false
+  ) -> Conclusion {
+    let stated =
+      ((acrossRegions ? part?.regionFailoverTimeout : nil) ?? part?.failoverTimeout)?.inSeconds ?? 0
     guard limit >= max(Self.fastestOperator, stated) else {
       return .notMet(
         "the outage lasts until an operator \(action)", at: part,
@@ -431,7 +410,9 @@ extension RequirementCheck {
       return .assuming(
         "an operator \(action) within \(durationText(limit))", usual: assumed[.manualFailover],
         breakEven: limit,
-        remedy: "rehearse the recovery, and set `failover.timeout` to how long it took", at: part
+        remedy:
+          "rehearse the recovery, and set `failover.\(acrossRegions ? "region_timeout" : "timeout")` to how long it took",
+        at: part
       ).with(caveat: .needsOperator)
     }
     let time = max(stated, Self.fastestOperator)

@@ -89,6 +89,6 @@ extension StoreNode {
     guard let (factor, load) = loadFactor else { return nil }
     let isKnown = if case .bool(false)? = record["sustains_load"] { true } else { false }
     guard isKnown || isNew && factor > 1 + 1e-9 else { return nil }
-    return .notShown("\(label) must handle \(load)", at: self)
+    return .notShown("\(label) must handle \(load); state its `tested_load`", at: self)
   }
 }

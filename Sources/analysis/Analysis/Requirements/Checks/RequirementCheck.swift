@@ -65,22 +65,26 @@ final class RequirementCheck: Sendable {
   func results(of node: OperationNode, _ subject: Subject, gap: GuaranteeGap) -> [RequirementResult]
   {
     let needs = gap.needs
-    return Self.early.flatMap { kind -> [RequirementResult] in
-      if kind == .dataLoss {
-        return dataLossResults(of: node, subject, isInferred: needs.durability)
-      }
-      let inferred: Conclusion? =
-        switch kind {
-        case .consistency: inferredConsistency(of: node, gap)
-        case .onPartition where needs.partition == .continue && !needs.isPartitionStated:
-          continuation(of: node)
-        default: nil
+    return tierResults(of: node, subject)
+      + Self.early.flatMap { kind -> [RequirementResult] in
+        if kind == .dataLoss {
+          return dataLossResults(of: node, subject, isInferred: needs.durability)
         }
-      return [
-        result(kind, of: node, subject), inferred.map { .init(kind, of: subject, .inferred, $0) },
-      ]
-      .compactMap(\.self)
-    }
+        if kind == .recoveryTime, node.isTier(node.plan.requirements.recoveryTime?.span) {
+          return []
+        }
+        let inferred: Conclusion? =
+          switch kind {
+          case .consistency: inferredConsistency(of: node, gap)
+          case .onPartition where needs.partition == .continue && !needs.isPartitionStated:
+            continuation(of: node)
+          default: nil
+          }
+        return [
+          result(kind, of: node, subject), inferred.map { .init(kind, of: subject, .inferred, $0) },
+        ]
+        .compactMap(\.self)
+      }
   }
 
   /// All results, once the model checker has run.
@@ -134,20 +138,57 @@ final class RequirementCheck: Sendable {
           ? rejection(by: node) : continuation(of: node)
       case .survive: survival(of: node)
       case .recoveryTime:
-        worst([
-          recoveryTime(of: node).map { excludingBackgroundWork($0, of: node) },
-          crashedWorker(of: node, kind),
-        ])
+        node.plan.requirements.recoveryTime.flatMap {
+          recovery(
+            of: node, within: $0.value.inSeconds, after: node.plan.requirements.survive?.value,
+            withWorkers: true)
+        }
       case .tolerateFaults: faultTolerance(of: node)
       case .byzantine: byzantineTolerance(of: node)
       case .latency: latency(of: node)
       case .availability: availability(of: node).flatMap { worst([$0, siteOutage(of: node)]) }
       case .deadline:
         worst(
-          [deadline(of: node), crashedWorker(of: node, kind)], path(of: node).map(abandonedLock))
+          [deadline(of: node), crashedWorker(of: node, kind), lostMessage(of: node, kind)],
+          path(of: node).map(abandonedLock))
       case .dataLoss, .invariants, .residency, .budget, .keepFor, .constraints: nil
       }
     return completed(conclusion, kind, of: node).map { .init(kind, of: subject, origin, $0) }
+  }
+
+  /// A result for each failure that has its own RPO or RTO.
+  private func tierResults(of node: OperationNode, _ subject: Subject) -> [RequirementResult] {
+    [RequirementKind.dataLoss, .recoveryTime].flatMap { kind in
+      node.plan.requirements.tiers(of: kind).enumerated().compactMap {
+        index, tier -> RequirementResult? in
+        let limit = tier.limit.value.inSeconds
+        let conclusion =
+          kind == .dataLoss
+          ? dataLoss(of: node, within: limit, after: tier.failure)
+          : recovery(of: node, within: limit, after: tier.failure, withWorkers: index == 0)
+        let owner = node.states(kind) ? ["operations", node.name] : []
+        let isExempt = kind == .recoveryTime && owner.isEmpty && !node.isRequest && hasRequests
+        let origin: RequirementResult.Origin =
+          isExempt ? .inferred : .stated(owner + ["requirements", tier.key(of: kind)])
+        return completed(conclusion, kind, of: node).map {
+          .init(kind, of: subject, origin, $0, tier: tier.failure)
+        }
+      }
+    }
+  }
+
+  /// - Parameter withWorkers: Whether the time until a sweeper restores lost work counts.
+  private func recovery(
+    of node: OperationNode, within limit: Double, after level: SystemModel.Loss?, withWorkers: Bool
+  ) -> Conclusion? {
+    worst(
+      [
+        recoveryTime(of: node, within: limit, after: level).map {
+          excludingBackgroundWork($0, of: node)
+        }
+      ],
+      withWorkers
+        ? [crashedWorker(of: node, .recoveryTime), lostMessage(of: node, .recoveryTime)] : [])
   }
 
   /// Downgrades a conclusion if the operation's callees are ambiguous or undescribed, or if it
@@ -170,7 +211,9 @@ final class RequirementCheck: Sendable {
     }
     let ambiguous = path.first { !$0.plan.ambiguousCallees.isEmpty }
     if conclusion == nil, ambiguous == nil, node.states(kind) {
-      return .notShown("the spec does not describe what \(node.calls.labels) does for it")
+      return .notShown(
+        "the spec does not describe what \(node.calls.labels) does for it; add an operation with that `service`"
+      )
     }
     return worst([conclusion, ambiguous.map { .omitted("invokes", of: $0) }])
   }
@@ -212,7 +255,7 @@ final class RequirementCheck: Sendable {
     -> Conclusion
   {
     guard conclusion.status == .met, node.isRequest,
-      node.value.requirements?.value.recoveryTime == nil, hasBackgroundWork
+      !node.states(.recoveryTime), hasBackgroundWork
     else { return conclusion }
     var conclusion = conclusion
     conclusion.reason += " (background work is not counted)"
@@ -243,7 +286,16 @@ final class RequirementCheck: Sendable {
 extension OperationNode {
   /// Whether the operation itself states a requirement.
   func states(_ kind: RequirementKind) -> Bool {
-    value.requirements?.value.statement(of: kind) != nil
+    value.requirements.map {
+      $0.value.statement(of: kind) != nil || !$0.value.tiers(of: kind).isEmpty
+    } == true
+  }
+
+  /// Whether the objective at this position is one of several tiers, each of which has its own result.
+  func isTier(_ span: SourceSpan?) -> Bool {
+    [RequirementKind.dataLoss, .recoveryTime].flatMap(plan.requirements.tiers).contains {
+      $0.limit.span == span
+    }
   }
 
   /// Whether the operation sets the requirement itself, even to a value that demands nothing.

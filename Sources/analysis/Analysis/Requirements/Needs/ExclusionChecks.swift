@@ -49,7 +49,7 @@ struct ExclusionChecks {
       conclusion =
         finding.isPresumed
         ? .notShown(
-          "the spec mentions nothing that stops a former holder of \(lock.label) at \(target.label)"
+          "the spec mentions nothing that stops a former holder of \(lock.label) at \(target.label), such as `fencing`"
         )
         : .notMet(
           "a former holder of \(lock.label) can act on \(target.label) after its successor",

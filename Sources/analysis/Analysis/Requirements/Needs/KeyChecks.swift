@@ -129,7 +129,9 @@ struct KeyChecks {
           of: [service] + service.callers)
       },
       value.maxRunTime.flatMap {
-        capacity(path + ["max_run_time"], duration($0.value), .runTime, of: service.operations)
+        capacity(
+          path + ["max_run_time"], duration($0.value), .runTime, of: service.operations,
+          otherwise: isNew ? service.operations.first.map { .omitted("duration", of: $0) } : nil)
       },
     ]
   }
@@ -260,7 +262,7 @@ struct KeyChecks {
     -> KeyResult?
   {
     let own = unique(nodes).flatMap { budgets[ObjectIdentifier($0)] ?? [] }.filter {
-      $0.kind == kind && $0.bound != .expiry
+      $0.kind == kind && $0.bound != .expiry && (kind != .runTime || $0.bound == .platform)
     }
     let all = own.filter { $0.status != .question }
     guard

@@ -13,11 +13,14 @@ package struct KeyResult: Sendable {
   /// The finding that explains a failure.
   package var finding: Finding?
   package var isAccepted = false
+  /// The `accepted_risks` entry for a result that is not verified. It may have expired.
+  package var acceptance: AcceptedRisk?
 
   /// The name of the result, if it is not the last key of `path`.
   var name: String?
 
   package var key: String { name ?? path[path.count - 1] }
+  package var riskID: String { RequirementKind.riskID(of: key) }
   /// The entry that has the key; `nil` for the whole system.
   package var owner: String? { path.count > 2 ? path[1] : nil }
 }
@@ -34,8 +37,18 @@ extension KeyResult {
 extension Analysis {
   /// The results for the keys of the spec that are not among `requirements.stated`.
   package var keyResults: [KeyResult] {
-    BlueprintNeeds(analysis: self).results + KeyChecks(self).results
+    let all =
+      BlueprintNeeds(analysis: self).results + KeyChecks(self).results
       + ExclusionChecks(analysis: self).results
+    let risks = AcceptedRisks(description, today: options.today)
+    return all.map { result in
+      guard result.conclusion.status == .notShown,
+        let entry = risks.acceptance(of: [result.riskID], subject: result.owner ?? "")
+      else { return result }
+      var result = result
+      (result.acceptance, result.isAccepted) = (entry, result.isAccepted || !entry.isExpired)
+      return result
+    }
   }
 
   /// The result with the finding that explains it, and accepted if that finding is.

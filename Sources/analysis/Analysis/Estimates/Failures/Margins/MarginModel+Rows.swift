@@ -41,7 +41,7 @@ extension MarginModel {
       })
     else { return nil }
     let works = item.writers.filter { $0 !== sweeper }.flatMap {
-      work(of: $0, on: item, in: states)
+      work(of: $0, on: item, in: states, heartbeat: poll.heartbeat?.value)
     }
     guard let longest = works.max(by: { $0.time < $1.time }) else { return nil }
     return Margin(
@@ -61,9 +61,20 @@ extension MarginModel {
     }
   }
 
+  /// The time for which a live worker leaves its row unchanged if one heartbeat is lost.
+  private func silence(of operation: OperationNode, refreshing interval: Duration) -> Work {
+    let pause = topology?.pauses?.max?.value ?? .zero
+    return Work(
+      operation: operation, time: interval * 2 + pause,
+      text: "\(code(operation.name)) is silent for \(time(interval * 2)) if one heartbeat is lost"
+        + (pause > .zero ? ", plus a pause of \(time(pause))" : ""))
+  }
+
   /// Returns the work that can still be pending for a row in one of `states`, either in `operation`
   /// or in an operation that follows it.
-  private func work(of operation: OperationNode, on item: DataNode, in states: [String]) -> [Work] {
+  private func work(
+    of operation: OperationNode, on item: DataNode, in states: [String], heartbeat: Duration?
+  ) -> [Work] {
     var works: [Work] = []
     func add(_ next: OperationNode, after wait: Duration, _ reason: String) {
       let rest = next.workTime.map { " and take \(time($0))" } ?? ""
@@ -83,7 +94,8 @@ extension MarginModel {
       return (write.newState ?? initial).map(states.contains) == true
     }
     guard let entry else { return works }
-    if writes[(entry + 1)...].contains(where: { $0.newState != nil }), let own = run(of: operation)
+    if writes[(entry + 1)...].contains(where: { $0.newState != nil }),
+      let own = heartbeat.map({ silence(of: operation, refreshing: $0) }) ?? run(of: operation)
     {
       works.append(own)
     }
