@@ -30,8 +30,11 @@ package struct RequirementCoverage: Sendable {
     let constraints = graph.description.constraints?.value ?? Constraints()
     let ofOperations = graph.operations.flatMap { operation in
       operation.plan.requirements.statedKinds.filter(operation.isConcerned).map {
-        RequirementCoverage(
-          $0, operation.name, byOperation[operation.name] ?? [], givenUp[operation.name] ?? [])
+        // The tables decide for the failure that must be survived, and for no other tier.
+        let isCovered = operation.plan.requirements.tiers(of: $0).count < 2
+        return RequirementCoverage(
+          $0, operation.name, isCovered ? byOperation[operation.name] ?? [] : [],
+          givenUp[operation.name] ?? [])
       }
     }
     let ofItems = graph.data.flatMap { item in

@@ -48,6 +48,7 @@ package struct SafeguardSQL {
       // A job's key names the record too, or its second record would count as a duplicate.
       let record = IdempotencyKeys(name: "idempotency_keys").insert(
         value == "period" ? "record-and-period" : value, of: operation.name, window: nil,
+        for: operation,
         keepsResponse: false, expires: expires)
       let duplicate = dialect == .mySQL ? "it fails with error 1062" : "it inserts no row"
       return commented(

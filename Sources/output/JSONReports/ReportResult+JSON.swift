@@ -5,7 +5,11 @@ import ReportModel
 import TextFormatting
 
 extension ReportedVerdict {
-  var json: JSONValue { ["status": .string(status.rawValue), "approved": .bool(isApproved)] }
+  var json: JSONValue {
+    var object: JSONObject = ["status": .string(status.rawValue), "approved": .bool(isApproved)]
+    if !unmet.isEmpty { object["accepted_unmet"] = texts(unmet) }
+    return .object(object)
+  }
 }
 
 extension ReportedRequirement {

@@ -8,8 +8,6 @@ import TextFormatting
 extension MarkdownReport {
   /// The fewest services and stores that the default report draws.
   private static let leastParts = 4
-  /// The fewest steps whose decisions the default report sums up in a table.
-  private static let leastSteps = 4
 
   func addApproach(to view: inout TemplateParts) {
     let recommendation = result.recommendation.value
@@ -32,7 +30,10 @@ extension MarkdownReport {
     let recommendation = result.recommendation.value
     let kept = recommendation.kept
     var blocks = [changes]
-    if recommendation.explainsDecisions {
+    if recommendation.explainsDecisions, !isFull {
+      blocks.append(kept.isEmpty ? nil : MarkdownText.bullets(kept.prefix(limit(8)).map(line)))
+      blocks.append(omission(kept.count - limit(8), "decision"))
+    } else if recommendation.explainsDecisions {
       // If several decisions have the same alternative, mention it only for the first decision.
       var named: Set<String?> = []
       blocks += kept.prefix(limit(8)).map {
@@ -64,10 +65,9 @@ extension MarkdownReport {
     let planned = all.filter { change in
       change.topic.map { topics.insert($0).inserted || !result.plan.value.isBrief } ?? false
     }
-    let repeatsSteps = !isFull && steps.count < Self.leastSteps
-    let shown = planned.prefix(repeatsSteps ? 0 : limit(8)) + all.filter { $0.topic == nil }
+    let shown = planned.prefix(limit(8)) + all.filter { $0.topic == nil }
     let note =
-      shown.count == all.count || repeatsSteps
+      shown.count == all.count
       ? ""
       : "\n\nThe table shows \(shown.count) of \(all.count) decisions."
     return MarkdownText.table(
@@ -84,14 +84,22 @@ extension MarkdownReport {
     "**\(decision.title)** for \(subjects(of: decision))."
   }
 
+  /// Says why a decision is safe: how it is configured, and which requirements it meets.
+  private func line(_ decision: ReportedApproach.Decision) -> String {
+    let how =
+      decision.parameters.isEmpty
+      ? Array(Sentences.split(decision.summary).prefix(1)) : decision.parameters
+    let met = decision.requirements.prefix(4)
+    let why = met.isEmpty ? [] : ["It meets \(English.list(Array(met)))."]
+    return ([lead(of: decision)] + how + why).joined(separator: " ")
+  }
+
   private func paragraph(_ decision: ReportedApproach.Decision, withAlternative: Bool) -> String {
     // Omit the summary of a replication or election decision that has parameters, because the
     // parameters already describe the decision.
     let isDescribed =
       [.replication, .election].contains(decision.aspect) && !decision.parameters.isEmpty
-    let count =
-      isDescribed || !isFull && decision.aspect == .consistency
-      ? 0 : decision.aspect == .consistency ? 1 : 2
+    let count = isDescribed ? 0 : decision.aspect == .consistency ? 1 : 2
     var sentences = [lead(of: decision)] + Sentences.split(decision.summary).prefix(count)
     sentences += decision.parameters + decision.reasons.prefix(1).map(\.text)
     if withAlternative, let alternative = decision.alternative { sentences.append(alternative) }

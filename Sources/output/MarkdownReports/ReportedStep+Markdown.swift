@@ -73,7 +73,7 @@ extension ReportedStep {
   var compactLine: String {
     let edits = edits.map(MarkdownText.code).joined(separator: ", ")
     return
-      "**\(title)** · \(placeLine). \(impact ?? mechanism)\(worstConsequence) **Fix.** \(briefFix)"
+      "**\(title)** · \(placeLine). \(impact ?? mechanism)\(worstConsequence) **\(needs.isEmpty || check != .none ? "Fix" : "Advice").** \(briefFix)"
       + (edits.isEmpty ? "" : " In the spec: \(edits).") + (checkNote.map { " \($0)" } ?? "")
       + needs.map { " \($0)" }.joined()
   }
@@ -88,7 +88,8 @@ extension ReportedStep {
       switch check {
       case .modelChecked: "Fix (model checked)"
       case .partlyModelChecked: "Fix (partly model checked)"
-      case .analyzed, .none: "Fix"
+      case .analyzed: "Fix"
+      case .none: needs.isEmpty ? "Fix" : "Advice"
       }
     let unpatched = patch == nil && checkNote == nil ? edits.map(MarkdownText.code) : []
     return

@@ -22,7 +22,7 @@ package struct DesignDiff {
   let added: [RecordedOperation]
   let removed: [RecordedOperation]
   let guarantees: [GuaranteeChange]
-  package let findings: FindingChanges
+  package let findings: Difference<RecordedFinding>
   let numbers: [NumberChange]
   let budgets: [BudgetChange]
   private let labels: [LabelChange]
@@ -46,7 +46,11 @@ package struct DesignDiff {
     oldName = old.fileName
     newName = new.fileName
     systemName = new.systemName
-    relaxed = RelaxedRequirement.all(from: old, to: new)
+    let results = (old: old.results, new: new.results)
+    relaxed = RelaxedRequirement.all(from: results.old, to: results.new)
+    findings = Difference(
+      from: (old.findings.filter { !suppressed.contains($0.fingerprint) }, results.old),
+      to: (new.findings, results.new))
     let before = Self.operations(old)
     let after = Self.operations(new)
     let oldByName = Dictionary(
@@ -65,11 +69,12 @@ package struct DesignDiff {
       }
     }
     guarantees =
-      GuaranteeChange.ofRequirements(from: old, to: new) + grouped.items
+      findings.results.filter { !$0.new.isEstimate }.map {
+        GuaranteeChange(from: $0.old, to: $0.new)
+      } + grouped.items
       + StoreChanges.changes(
         old.document["stores"]?.items ?? [], new.document["stores"]?.items ?? [])
-    findings = FindingChanges(
-      old.findings.filter { !suppressed.contains($0.fingerprint) }, new.findings)
+
     labels = LabelChange.changes(
       old.document["labels"]?.items ?? [], new.document["labels"]?.items ?? [])
     let limits = Dictionary(
@@ -90,7 +95,7 @@ package struct DesignDiff {
       return !finding.isPresumed && before >= after
     }
     let remainders = Set(replacing.map(\.fingerprint)).union(
-      Self.explanations(in: new, ofUnmetIn: old, relaxed: Set(relaxed.map(\.path))))
+      Self.explanations(in: results.new, ofUnmetIn: results.old, relaxed: Set(relaxed.map(\.path))))
     let fresh = missing.filter { !remainders.contains($0.fingerprint) }
     self.remainders = remainders
     weakening = Set(fresh.filter { !withNewRequirements.contains($0.subject) }.map(\.fingerprint))
@@ -103,21 +108,13 @@ package struct DesignDiff {
   /// Finds the requirements that are unmet in both reports, for the same reason or although they were
   /// relaxed, and returns the fingerprints of the findings that explain them in `new`.
   private static func explanations(
-    in new: RecordedReport, ofUnmetIn old: RecordedReport, relaxed: Set<String>
-  )
-    -> [String]
-  {
-    func unmet(_ report: RecordedReport) -> [(key: [String?], finding: String?)] {
-      (report.document["requirements"]?.items ?? []).filter { $0["result"]?.text == "not-met" }.map
-      { entry in
-        let path = entry["path"]?.text
-        return (
-          [path, relaxed.contains(path ?? "") ? nil : entry["reason"]?.text], entry["finding"]?.text
-        )
-      }
+    in new: [ComparedResult], ofUnmetIn old: [ComparedResult], relaxed: Set<String>
+  ) -> [String] {
+    func key(_ result: ComparedResult) -> [String] {
+      [result.path, relaxed.contains(result.path) ? "" : result.reason]
     }
-    let known = Set(unmet(old).map(\.key))
-    return unmet(new).filter { known.contains($0.key) }.compactMap(\.finding)
+    let known = Set(old.filter { $0.status == .notMet }.map(key))
+    return new.filter { $0.status == .notMet && known.contains(key($0)) }.compactMap(\.finding)
   }
 
   /// Returns the highest severity among confirmed findings, keyed by subject and category.
@@ -166,6 +163,6 @@ package struct DesignDiff {
   /// differences.
   var listsNothing: Bool {
     added.isEmpty && removed.isEmpty && renamed.isEmpty && relaxed.isEmpty && guarantees.isEmpty
-      && findings.isEmpty && numbers.isEmpty && budgets.isEmpty
+      && findings.hasSameFindings && numbers.isEmpty && budgets.isEmpty
   }
 }

@@ -48,31 +48,14 @@ struct GuaranteeChange: Hashable {
 }
 
 extension GuaranteeChange {
-  /// Returns a change for each requirement that is the same in both designs but has a different
-  /// result. Skips results that are based on estimates, which `NumberComparison` compares.
-  static func ofRequirements(from old: RecordedReport, to new: RecordedReport) -> [GuaranteeChange]
-  {
-    typealias Status = ReportedRequirement.Status
-    func results(_ report: RecordedReport) -> [(key: [String], result: Status, isEstimate: Bool)] {
-      (report.document["requirements"]?.items ?? []).compactMap { entry in
-        let key = ["path", "requirement"].map { entry[$0]?.text ?? "" }
-        return entry["result"]?.text.flatMap(Status.init).map {
-          (key, $0, entry["basis"]?.text == "estimate")
-        }
-      }
-    }
-    func recorded(_ status: Status) -> String { status.rawValue.replacing("-", with: " ") }
-    let before = Dictionary(results(old).map { ($0.key, $0.result) }) { first, _ in first }
-    return results(new).compactMap { key, result, isEstimate in
-      guard let was = before[key], was != result, !isEstimate else { return nil }
-      // A requirement that only becomes unverified does not count as weaker, so it does not fail
-      // `diff`.
-      let direction: GuaranteeOrder? =
-        result == .notMet && was.holds ? .weaker : !was.holds && result.holds ? .stronger : nil
-      var change = GuaranteeChange(key[0], "result", recorded(was), recorded(result), direction)
-      (change.beforeText, change.afterText) = (was.label, result.label)
-      return change
-    }
+  /// A change in the result of a requirement. One that only becomes unverified does not fail `diff`.
+  init(from old: ComparedResult, to new: ComparedResult) {
+    let (was, now) = (old.status, new.status)
+    self.init(
+      new.path, "result", was.rawValue.replacing("-", with: " "),
+      now.rawValue.replacing("-", with: " "),
+      now == .notMet && was.holds ? .weaker : !was.holds && now.holds ? .stronger : nil)
+    (beforeText, afterText) = (was.label, now.label)
   }
 }
 

@@ -10,14 +10,14 @@ struct RelaxedRequirement {
   /// The new value, or `nil` if the new design does not state the requirement anywhere.
   let after: String?
 
-  static func all(from old: RecordedReport, to new: RecordedReport) -> [RelaxedRequirement] {
-    func values(_ report: RecordedReport) -> [(path: String, key: Substring, value: String)] {
-      (report.document["requirements"]?.items ?? []).compactMap { entry in
-        guard let path = entry["path"]?.text, case let keys = path.split(separator: "."),
-          keys.dropLast().last == "requirements", let key = keys.last,
-          let text = entry["requirement"]?.text, text.hasPrefix("\(key): ")
+  static func all(from old: [ComparedResult], to new: [ComparedResult]) -> [RelaxedRequirement] {
+    func values(_ results: [ComparedResult]) -> [(path: String, key: Substring, value: String)] {
+      results.compactMap { result in
+        guard case let parts = result.statement.split(separator: ": ", maxSplits: 1),
+          parts.count == 2,
+          result.path.hasSuffix("requirements.\(parts[0])")
         else { return nil }
-        return (path, key, String(text.dropFirst(key.count + 2)))
+        return (result.path, parts[0].prefix { $0 != "." }, String(parts[1]))
       }
     }
     let after = values(new)

@@ -34,6 +34,9 @@ package struct Report: Sendable {
   private let lazySteps: Once<(major: [FindingSummary.Entry], minor: [FindingSummary.Entry])>
   /// The plan limited to medium or higher severity, and the complete plan.
   private let plans: (major: Once<RepairPlan>, all: Once<RepairPlan>)
+  private let lazyProjection: Once<RepairPlan>
+  private let lazyStepFixes: Once<[String: CheckedFix]>
+  private let lazyAdvice: Once<SystemAdvice?>
   private let lazyVerdict: Once<Verdict>
   private let lazySimpler: Once<SimplerDesign?>
   private let lazyTarget: Once<TargetDesign?>
@@ -44,7 +47,7 @@ package struct Report: Sendable {
   let guidance: SystemAdvice?
 
   /// - Parameters:
-  ///   - tables: The adviser's tables, without which the report has no simpler design.
+  ///   - tables: The adviser's tables, without which the report has no `advice`.
   package init(
     _ analysis: Analysis, evidence: EvidenceReport = EvidenceReport(), hasSpec: Bool = true,
     proposal: Proposal? = nil, guidance: SystemAdvice? = nil,
@@ -90,6 +93,10 @@ package struct Report: Sendable {
       first,
       Once { PlanSearch.plan(steps.value.minor.map(\.step), after: first.value, patches: hasSpec) }
     )
+    lazyProjection = Once { hasSpec ? PlanSearch.projection(of: first.value) : first.value }
+    lazyStepFixes = Once { checker.checkProtocols(of: first.value, besides: major.value) }
+    let advice = Once { hasSpec ? analysis.advice(by: tables) : nil }
+    lazyAdvice = advice
     lazyVerdict = Once { Verdict(analysis) }
     lazyTarget = Once {
       if let proposal { return proposal.target }
@@ -97,7 +104,7 @@ package struct Report: Sendable {
         ? TargetDesign(applying: first.value, to: analysis) : nil
     }
     lazyApproach = Once { ApproachText(Approach(analysis), of: analysis) }
-    lazySimpler = Once { hasSpec ? SimplerDesign(analysis, tables: tables) : nil }
+    lazySimpler = Once { SimplerDesign(analysis) { advice.value } }
     findingGroups = FindingGroup.groups(analysis.findings)
   }
 
@@ -108,6 +115,17 @@ package struct Report: Sendable {
 
   /// A much smaller design that meets an existing system's requirements.
   var simplerDesign: SimplerDesign? { lazySimpler.value }
+
+  /// What the adviser decides for an existing system's requirements.
+  var advice: SystemAdvice? { lazyAdvice.value }
+
+  /// The plan with its suggested values too.
+  package var projection: RepairPlan { lazyProjection.value }
+
+  /// The fix to give for one finding: the whole protocol of its step, or else its own.
+  package func stepFix(for finding: Finding) -> CheckedFix? {
+    (finding.isMajor ? lazyStepFixes.value[finding.fingerprint] : nil) ?? checkedFix(for: finding)
+  }
 
   /// The decisions that the existing system has made.
   var approach: ApproachText { lazyApproach.value }

@@ -53,6 +53,8 @@ extension ReportedEvidence.Benchmark {
 }
 
 extension Report {
+  private static let measuredSteps = 3
+
   /// What to benchmark: the decisions of the advice, or else the major steps and the decisions in use.
   package var recommendations: Recommendations {
     if let proposal {
@@ -62,10 +64,16 @@ extension Report {
       return recommendations
     }
     let (plan, prose) = (plan(), Prose(analysis))
-    let steps = plan.steps.indices.prefix(ReportResult.rowLimit).flatMap {
-      StepPart.all(of: $0, in: plan, prose: prose)
-    }.filter { !$0.isFollowUp }.map {
-      Recommendations.Step(finding: $0.findings[0], fixes: $0.fixes.map(\.fix))
+    let steps = plan.steps.indices.prefix(ReportResult.rowLimit).flatMap { index in
+      StepPart.all(of: index, in: plan, prose: prose).filter { !$0.isFollowUp }.map {
+        // An option that the plan leaves out for its cost is still the decision to measure.
+        let option = $0.findings[0].choice == nil ? nil : plan.rejected[$0.findings[0].fingerprint]
+        return Recommendations.Step(
+          finding: $0.findings[0],
+          fixes: ($0.fixes.isEmpty ? option.map { [$0] } ?? [] : $0.fixes).map(\.fix),
+          isLeading: index < Self.measuredSteps
+        )
+      }
     }
     return Recommendations(analysis, steps: steps, decisions: approach.approach.leading)
   }

@@ -70,7 +70,7 @@ extension RequirementTable.Row {
   var reported: ReportedRequirement {
     let reasons = stated?.reasons ?? [conclusion.sentence]
     var row = ReportedRequirement(
-      path: path, text: text, reason: reasons[0], status: .init(conclusion.status))
+      path: path, text: text, reason: reasons[0], status: conclusion.status)
     row.otherReasons = Array(reasons.dropFirst().prefix(ReportResult.rowLimit))
     switch self {
     case .stated(let stated):
@@ -122,21 +122,4 @@ extension Conclusion {
   var sentence: String {
     (clause.hasPrefix("dsdesign") ? clause : English.capitalized(clause)) + "."
   }
-}
-
-extension ReportedRequirement.Status {
-  init(_ status: Conclusion.Status) {
-    self =
-      switch status {
-      case .met: .met
-      case .metIf: .metIf
-      case .toImplement: .toImplement
-      case .notShown: .notShown
-      case .notMet: .notMet
-      }
-  }
-}
-
-extension Conclusion.Status {
-  var label: String { ReportedRequirement.Status(self).label }
 }

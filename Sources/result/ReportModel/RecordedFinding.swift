@@ -3,7 +3,7 @@ import Knowledge
 import Markup
 
 /// A finding read from a JSON report.
-package struct RecordedFinding: Sendable {
+package struct RecordedFinding: ComparedFinding {
   /// Identifies the finding across runs.
   package let fingerprint: String
   package let rule: String

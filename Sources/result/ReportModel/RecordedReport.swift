@@ -1,5 +1,6 @@
 import Diagnostics
 import JSONDocument
+import Knowledge
 
 /// A JSON report from an earlier run. Only the parts that are read are validated.
 package struct RecordedReport: Sendable {
@@ -11,6 +12,17 @@ package struct RecordedReport: Sendable {
   package let systemName: String
   package let findings: [RecordedFinding]
   package let document: JSONValue
+
+  package var results: [ComparedResult] {
+    (document["requirements"]?.items ?? []).compactMap { entry in
+      entry["result"]?.text.flatMap(RequirementStatus.init).map {
+        ComparedResult(
+          path: entry["path"]?.text ?? "", statement: entry["requirement"]?.text ?? "", status: $0,
+          reason: entry["reason"]?.text ?? "", finding: entry["finding"]?.text,
+          isEstimate: entry["basis"]?.text == "estimate")
+      }
+    }
+  }
 
   /// Reads a report from a file, or returns diagnostics if the file is not a report.
   package static func read(_ file: SourceFile) -> (RecordedReport?, [Diagnostic]) {

@@ -33,6 +33,8 @@ package struct ReportedApproach: Sendable {
     package var reasons: [(kind: Reason, text: String)] = []
     package var alternative: String?
     package var costs: [String] = []
+    /// The stated requirements that it meets.
+    package var requirements: [String] = []
     /// The conditions for revisiting the decision.
     package var revisit: [String] = []
     /// The handbook page that explains the option.

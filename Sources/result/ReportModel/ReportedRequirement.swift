@@ -1,27 +1,9 @@
 import Grouping
+import Knowledge
 import Markup
 
 package struct ReportedRequirement: Sendable {
-  /// A requirement's result, ordered from best to worst. The JSON report uses the raw values.
-  package enum Status: String, Sendable, CaseIterable {
-    case met
-    case metIf = "met-if"
-    case toImplement = "yours-to-build"
-    case notShown = "not-shown"
-    case notMet = "not-met"
-
-    package var holds: Bool { self != .notShown && self != .notMet }
-
-    package var label: String {
-      switch self {
-      case .met: "met"
-      case .metIf: "met if"
-      case .toImplement: "to implement"
-      case .notShown: "not verified"
-      case .notMet: "not met"
-      }
-    }
-  }
+  package typealias Status = RequirementStatus
 
   /// How the analysis reached a result.
   package struct Support: Sendable {

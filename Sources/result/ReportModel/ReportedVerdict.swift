@@ -17,6 +17,8 @@ package struct ReportedVerdict: Sendable {
 
   package let status: Status
   package var headline: Once<Headline>
+  /// The requirements that fall short, and that the team accepts.
+  package var unmet: [String] = []
 
   package init(status: Status, headline: Once<Headline>) {
     (self.status, self.headline) = (status, headline)

@@ -57,7 +57,8 @@ func proposal(_ text: String) throws -> Proposal {
 
 func simplerDesign(_ text: String) throws -> SimplerDesign? {
   let tables = try tables.get()
-  return SimplerDesign(try analyze(text)) { tables }
+  let analysis = try analyze(text)
+  return SimplerDesign(analysis) { analysis.advice { tables } }
 }
 
 extension TargetDesign {

@@ -25,6 +25,35 @@ struct PlanLaws {
     return lines
   }
 
+  private func results(_ analysis: Analysis) -> [[String]: Conclusion.Status] {
+    Dictionary(analysis.requirements.stated.map { ($0.path, $0.status) }, uniquingKeysWith: max)
+  }
+
+  @Test func `a new analysis of the whole plan confirms its claims, and no result is worse`() throws
+  {
+    try checkLaw { sample, cases in
+      let report = Report(sample.result.analysis)
+      let steps = FindingPresenter(report).all(atLeast: .medium)
+      guard !steps.isEmpty else { return }
+      let planned = try Sample(report.projection.result.facts.file).result.analysis
+      let open = Set(
+        planned.findings.filter { !$0.isAccepted && $0.rule.severity >= .medium }.map(\.fingerprint)
+      )
+      for step in steps where step.step.closesAll {
+        cases.expect(
+          open.isDisjoint(with: step.groups.flatMap(\.findings).map(\.fingerprint)),
+          "the step for \(step.first.shortName) leaves a finding open")
+      }
+      cases.expect(results(report.projection.result) == results(planned), "the results differ")
+      let options = report.projection.patches.compactMap(\.fix.finding.choice?.recommendedOption)
+      let relaxed = options.flatMap(\.gives).map(\.rawValue)
+      let before = results(sample.result.analysis)
+      for (path, status) in results(planned) where !path.contains(where: relaxed.contains) {
+        cases.expect(status <= before[path] ?? .notMet, "the plan makes \(path) \(status)")
+      }
+    }
+  }
+
   @Test
   func `the printed patches give the result of the plan, and every other step says what it needs`()
     throws
@@ -45,24 +74,31 @@ struct PlanLaws {
           plan.stepIndices()[finding.fingerprint].map { steps[$0].needs.isEmpty } == false,
           "no step says what closes \(finding.shortName)")
       }
-      let open = Set(typed.result.analysis.findings.filter { !$0.isAccepted }.map(\.fingerprint))
-      for step in steps where step.step.closesAll {
-        cases.expect(
-          open.isDisjoint(with: step.groups.flatMap(\.findings).map(\.fingerprint)),
-          "the step for \(step.first.shortName) leaves a finding open")
-      }
-      func results(_ analysis: Analysis) -> [[String]: Conclusion.Status] {
-        Dictionary(analysis.requirements.stated.map { ($0.path, $0.status) }, uniquingKeysWith: max)
-      }
       cases.expect(results(plan.result) == results(typed.result.analysis), "the results differ")
-      let before = results(sample.result.analysis)
-      for (path, status) in results(plan.unconditional) {
-        cases.expect(status <= before[path] ?? .notMet, "the plan makes \(path) \(status)")
-      }
       let target = try #require(report.target).analysis.requirements.stated.map(\.text)
       cases.expect(
         Set(target).isSuperset(of: sample.result.analysis.requirements.stated.map(\.text)),
         "the target relaxes a requirement")
     }
+  }
+
+  @Test(arguments: [("12000/s", false), ("90000/s", true)])
+  func `a shorter TTL is planned only if the store can take the misses`(
+    tested: String, isPlanned: Bool
+  ) throws {
+    let sample = try Sample(
+      """
+      dsdesign: 1
+      system: {name: Grants}
+      stores:
+        db: {product: postgresql, tested_load: {reads: \(tested)}}
+        memo: {product: memcached, role: cache, cache: {invalidation: ttl, ttl: 15m, hit_ratio: 97%}}
+      data: {grants: {stores: [db, memo]}}
+      operations:
+        check: {rate: 70000/s, reads: [grants], reads_from: cache, requirements: {staleness: 10s}}
+        share: {writes: [grants]}
+      """)
+    let edits = Report(sample.result.analysis).projection.patches.flatMap(\.fix.edits)
+    #expect(edits.contains { $0.key == "ttl" } == isPlanned)
   }
 }

@@ -45,7 +45,7 @@ struct DiffChangeTests {
       $0.replacing("  place:", with: "  create:").replacing("[place]", with: "[create]")
     }
     #expect(diff.renamed.map { [$0.old, $0.new] } == [["place", "create"]])
-    #expect(diff.isSystemUnchanged && diff.findings.isEmpty && diff.added.isEmpty)
+    #expect(diff.isSystemUnchanged && diff.findings.hasSameFindings && diff.added.isEmpty)
   }
 
   @Test func `an operation that also changes is no rename`() throws {

@@ -96,7 +96,7 @@ import Testing
     let (diff, _) = try Session().diff(
       from: SourceFile(name: "old", text: Self.spec), to: SourceFile(name: "new", text: new),
       today: nil)
-    #expect(diff.findings.isEmpty)
+    #expect(diff.findings.hasSameFindings)
   }
 
   @Test func `every format states the same counts`() throws {

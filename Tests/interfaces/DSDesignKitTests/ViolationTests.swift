@@ -66,10 +66,9 @@ struct ViolationTests {
   }
 
   @Test(arguments: [true, false])
-  func `advice for a related finding is omitted only if the verified fix resolves it`(
+  func `a step is only partly model checked while a fault in its protocol has no patch`(
     lastStepIsRemote: Bool
   ) throws {
-    // The verified fix reorders the steps only if the step after `ship` can be rejected.
     let spec = """
       dsdesign: 1
       system: {name: Trips}
@@ -90,8 +89,8 @@ struct ViolationTests {
     let result = try analyze(spec)
     #expect(result.findings.contains { $0.rule.id == "saga-call-without-undo" })
     let report = try result.report(.markdown, options: .init(evidence: .none))
-    #expect(report.contains("Fix (partly model checked)") == !lastStepIsRemote)
-    #expect(report.contains("Fix (model checked)") == lastStepIsRemote)
+    #expect(
+      report.contains("Fix (partly model checked)") && !report.contains("Fix (model checked)"))
   }
 
   @Test func `a violation can be an accepted risk`() throws {

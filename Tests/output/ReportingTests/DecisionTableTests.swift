@@ -20,11 +20,11 @@ struct DecisionTableTests {
 
   @Test(arguments: [
     (DesignTopic.partitions, "partitions", "CP, `on_partition: refuse`"),
-    (.consistency, "consistency", "read current data"),
+    (.consistency, "consistency", "linearizable"),
     (.transactions, "transactions", "durable workflow"),
     (.election, "election", "fence the previous holder"),
     (.clocks, "clocks", "wall clocks"),
-    (.conflicts, "conflicts", "concurrent write"),
+    (.conflicts, "conflicts", "add-wins set"),
     (.detection, "failure-detection", "wait longer"),
   ])
   func `each topic has a fixture whose report decides it`(

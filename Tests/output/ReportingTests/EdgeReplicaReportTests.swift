@@ -4,7 +4,7 @@ import Testing
 struct EdgeReplicaReportTests {
   @Test(arguments: [true, false])
   func `a write at a site is lost with it, and waits for no quorum`(isLocal: Bool) throws {
-    let text = try Sample.short(
+    let text = try Sample.failures(
       Sample.report(
         """
         dsdesign: 1

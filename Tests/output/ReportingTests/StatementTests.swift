@@ -87,10 +87,7 @@ struct StatementTests {
         $0.rules.contains("last-writer-drops-members")
       })
     #expect(
-      tree.edits == [
-        "data.folder-tree.home: per-item", "operations.move-folder.guard: compare-and-set",
-        "operations.rename-document.guard: compare-and-set",
-      ])
+      tree.edits == ["data.folder-tree.conflict: merge"])
   }
 
   @Test func `a field that a finding's fix sets is not also asked about`() throws {

@@ -18,13 +18,13 @@ package struct FixChecker: Sendable {
   package let analysis: Analysis
 
   private let editor: Once<SpecEditor>
-  private let shortfalls: Once<[Shortfall]>
+  private let judged: Once<Judged>
   package let scopes: Once<FixScopes>
 
   package init(_ analysis: Analysis) {
     self.analysis = analysis
     editor = Once { SpecEditor(analysis.facts.file) }
-    shortfalls = Once { Shortfall.all(in: analysis) }
+    judged = Once { Judged(analysis) }
     scopes = Once { FixScopes(analysis) }
   }
 
@@ -177,9 +177,6 @@ package struct FixChecker: Sendable {
       result.resolved = Set(([fix.finding] + own).map(\.fingerprint))
       let new = added[[fix.edits], default: []]
       result.uncovered = new.map(\.label)
-      result.worsened = effect.worsened.filter { causes($0.path).contains(fix.edits) }.map {
-        ($0.name, $0.conclusion)
-      }
       result.impacts = impacts[[fix.edits]] ?? []
       let old = fix.finding
       if !effect.closed.contains(where: { $0 === old }) {
@@ -195,9 +192,7 @@ package struct FixChecker: Sendable {
 
   /// Returns whether edits that belong to no finding can be applied without a `FixSideEffect`.
   package func isHarmless(_ edits: [SpecEdit]) -> Bool {
-    analyze(editor.value.applying(edits), fixing: []).map {
-      FixSideEffect.all(from: (analysis, shortfalls.value), to: ($0, Shortfall.all(in: $0))).isEmpty
-    } ?? false
+    analyze(editor.value.applying(edits), fixing: []).map { effect(in: $0).losses.isEmpty } ?? false
   }
 
   private func analyze(_ edited: SpecEditor?, fixing findings: [Finding]) -> Analysis? {
@@ -210,7 +205,7 @@ package struct FixChecker: Sendable {
   }
 
   func effect(in edited: Analysis) -> FixEffect {
-    FixEffect(from: analysis, shortfalls.value, to: edited)
+    FixEffect(from: judged.value, to: edited)
   }
 }
 

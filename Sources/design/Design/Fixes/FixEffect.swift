@@ -11,13 +11,10 @@ struct FixEffect {
   /// The edited spec's unlikely violations, which are reported only if no serious problem is left.
   let unlikelyViolations: Set<FindingKey>
   let losses: [FixSideEffect]
-  /// The stated requirements whose results got worse, each with the path of its subject.
-  let worsened: [(path: String, name: String, conclusion: Conclusion)]
 
-  init(from analysis: Analysis, _ shortfalls: [Shortfall], to edited: Analysis) {
-    // Suppressed findings count, so that a fix cannot introduce one unnoticed.
-    let after = edited.findings + edited.suppressed
-    let before = Dictionary(grouping: analysis.findings + analysis.suppressed, by: \.fingerprint)
+  init(from original: Judged, to edited: Analysis) {
+    let (analysis, judged) = (original.analysis, Judged(edited))
+    let difference = Difference(from: original.compared, to: judged.compared)
     let known = Dictionary(
       analysis.verification.checks.map { ($0.id, Dictionary(grouping: $0.violations, by: \.key)) }
     ) { first, _ in first }
@@ -29,41 +26,46 @@ struct FixEffect {
     // that raises its severity.
     func reportsOldShortfall(_ new: Finding) -> Bool {
       guard let kind = new.broken, missed.contains(kind) else { return false }
-      return before[new.fingerprint]?.contains { !$0.isPresumed } == true
+      return difference.before(new)?.isPresumed == false
         || !new.rule.reports.isEmpty
           && analysis.requirements[path: new.subject.path].contains {
             $0.kind == kind && $0.conclusion.status == .notMet
           }
     }
-    added = after.filter { new in
+    added = difference.worse.filter { new in
       analysis.conflict(explaining: new) == nil && !reportsOldShortfall(new)
         && !(new.rule.isSearched
           && new.violation.map { unlikelyViolations.contains($0.key) } == true)
         && !new.repeats(new.violation.flatMap { known[$0.checks[0]]?[$0.key]?.first })
-        && !before[new.fingerprint, default: []].contains { old in
-          old.rule.severity >= new.rule.severity
-            && (new.isPresumed || old.presumption?.ignoredSettings.isEmpty != true)
-        }
+        // A finding that rested on an unknown setting was already as likely.
+        && difference.before(new).map {
+          $0.severity >= new.severity && $0.presumption?.ignoredSettings.isEmpty == false
+        } != true
     }
-    let remaining = Set(after.map(\.fingerprint))
     // A rule's finding is not closed if its violation reappears as a model checker finding.
     let violations = Set(
-      after.filter { $0.rule.isSearched && !$0.isPresumed }.compactMap(\.violation?.key))
+      judged.compared.findings.filter { $0.rule.isSearched && !$0.isPresumed }.compactMap(
+        \.violation?.key))
     // A finding is not closed if the model check merely stopped before reaching its violation.
     let unfinished = Set(edited.verification.checks.filter { !$0.isComplete }.map(\.id))
-    closed = analysis.findings.filter { old in
-      !remaining.contains(old.fingerprint)
-        && unfinished.isDisjoint(with: old.violation?.checks ?? [])
+    closed = difference.cleared.filter { old in
+      unfinished.isDisjoint(with: old.violation?.checks ?? [])
         && old.violation.map { violations.contains($0.key) } != true
     }
-    losses = FixSideEffect.all(
-      from: (analysis, shortfalls), to: (edited, Shortfall.all(in: edited)))
-    let statuses = Dictionary(
-      analysis.requirements.stated.map { ($0.path, $0.status) }, uniquingKeysWith: max)
-    worsened = edited.requirements.stated.filter { $0.status > statuses[$0.path] ?? .notMet }
-      .flatMap { stated in
-        stated.deciding.map { ($0.subject.path, stated.name, $0.conclusion) }
-      }
+    losses = FixSideEffect.all(from: original, to: judged, difference)
+  }
+}
+
+/// An analysis with what each comparison reads from it.
+struct Judged: Sendable {
+  let analysis: Analysis
+  let compared: Difference<Finding>.Side
+  let shortfalls: [Shortfall]
+
+  init(_ analysis: Analysis) {
+    (self.analysis, compared, shortfalls) = (
+      analysis, analysis.compared, Shortfall.all(in: analysis)
+    )
   }
 }
 

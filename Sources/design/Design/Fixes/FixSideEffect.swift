@@ -12,14 +12,19 @@ struct FixSideEffect {
   let path: String
   let failure: CheckedFix.Failure
 
-  typealias Judged = (analysis: Analysis, shortfalls: [Shortfall])
-
-  static func all(from before: Judged, to after: Judged) -> [FixSideEffect] {
+  static func all(from before: Judged, to after: Judged, _ difference: Difference<Finding>)
+    -> [FixSideEffect]
+  {
     let regressions = after.analysis.verification.regressions(since: before.analysis.verification)
-    return brokenConstraints(from: before, to: after) + missedRequirements(from: before, to: after)
-      + threatenedRequirements(from: before.analysis, to: after.analysis)
+    let forbidden = difference.new.filter {
+      after.analysis.knowledge.category(of: $0.rule)?.flaw == .forbidden && $0.severity >= .medium
+        && !$0.isPresumed
+    }
+    return forbidden.map { FixSideEffect(path: $0.subject.path, failure: .adds($0.label)) }
+      + missedRequirements(from: before, to: after) + worsened(difference, in: after.analysis)
       + droppedWork(from: before.analysis, to: after.analysis)
       + overloadedStores(from: before.analysis, to: after.analysis)
+      + floodedOrigins(from: before.analysis, to: after.analysis)
       + starvedPools(from: before.analysis, to: after.analysis)
       + after.analysis.weakened(since: before.analysis).map {
         FixSideEffect(
@@ -28,25 +33,24 @@ struct FixSideEffect {
       + regressions.map { FixSideEffect(path: $0.path, failure: .harms($0.text)) }
   }
 
-  /// The constraints and invariants that the edit breaks, including new uses of features that a
-  /// product lacks.
-  private static func brokenConstraints(from before: Judged, to after: Judged) -> [FixSideEffect] {
-    let old = before.analysis
-    let new = after.analysis
-    let known = Set((old.findings + old.suppressed).map(\.fingerprint))
-    let forbidden = (new.findings + new.suppressed).filter {
-      new.knowledge.category(of: $0.rule)?.flaw == .forbidden && $0.rule.severity >= .medium
-        && !$0.isPresumed && !known.contains($0.fingerprint)
-    }
-    let broken = new.requirements.stated.filter { stated in
-      ([.constraints, .residency, .keepFor].contains(stated.kind) && !stated.conclusion.holds
-        || stated.kind == .invariants && stated.status == .notMet)
-        && old.requirements.stated.contains { $0.path == stated.path && $0.status < stated.status }
-    }
-    return forbidden.map { FixSideEffect(path: $0.subject.path, failure: .adds($0.label)) }
-      + broken.map {
-        FixSideEffect(path: "", failure: .harms("break \(code($0.name)): \($0.reason)"))
+  /// The results that are worse than before, each at the subjects that decide it.
+  private static func worsened(_ difference: Difference<Finding>, in edited: Analysis)
+    -> [FixSideEffect]
+  {
+    difference.worsened.flatMap { result in
+      let failure =
+        difference.worse.first { $0.fingerprint == result.finding }.map {
+          CheckedFix.Failure.adds($0.label)
+        } ?? result.failure
+      let stated = edited.requirements.stated.first {
+        $0.path.joined(separator: ".") == result.path
       }
+      let owner = result.path.split(separator: ".").prefix(2).joined(separator: ".")
+      let subjects = stated?.deciding.map(\.subject.path) ?? []
+      return (subjects.isEmpty ? [owner] : subjects).map {
+        FixSideEffect(path: $0, failure: failure)
+      }
+    }
   }
 
   /// The operations whose retries the edit removes or limits, although their work must not be lost and
@@ -89,6 +93,22 @@ struct FixSideEffect {
     }
   }
 
+  /// The operations that may now send more cache misses to a store than it was tested for.
+  private static func floodedOrigins(from old: Analysis, to new: Analysis) -> [FixSideEffect] {
+    guard new.facts.graph.stores.contains(where: { $0.value.testedLoad != nil }) else { return [] }
+    return new.impacts(since: old).compactMap { impact in
+      guard case .originLoad(let store, let before, let after, _) = impact.kind,
+        let tested = new.facts.graph.store(store)?.value.testedLoad?.value.reads?.value.perSecond,
+        before <= tested, after > tested
+      else { return nil }
+      return FixSideEffect(
+        path: "",
+        failure: .harms(
+          "send up to \(rateText(after)) to \(code(store)), which is tested for \(rateText(tested))"
+        ))
+    }
+  }
+
   /// The services whose pool shrinks, although an operation holds a connection during a remote call.
   private static func starvedPools(from old: Analysis, to new: Analysis) -> [FixSideEffect] {
     new.findings(causedBy: "call-in-transaction").compactMap { finding in
@@ -104,18 +124,6 @@ struct FixSideEffect {
           "shrink the pool of \(service.label) while \(code(finding.subject.name)) holds a connection during a remote call"
         ))
     }
-  }
-
-  /// The requirements that held, and that a finding now threatens.
-  private static func threatenedRequirements(from old: Analysis, to new: Analysis)
-    -> [FixSideEffect]
-  {
-    let held = Set(old.requirements.stated.filter(\.conclusion.holds).map(\.path))
-    return new.requirements.stated.filter { held.contains($0.path) && !$0.conclusion.holds }
-      .compactMap(\.finding)
-      .filter { old.conflict(explaining: $0) == nil }.map {
-        FixSideEffect(path: $0.subject.path, failure: .adds($0.label))
-      }
   }
 
   /// The stated requirements that are newly missed, or missed by more.

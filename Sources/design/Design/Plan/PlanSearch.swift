@@ -33,8 +33,7 @@ package struct PlanSearch {
     for (index, step) in steps.enumerated() {
       for conflictFix in step.findings.compactMap({ conflictFixes[$0.fingerprint] })
       where !conflictFix.fix.finding.resolution.edits.isEmpty {
-        // Side effects do not disqualify a conflict's recommended option, because the plan lists
-        // them for the user to weigh.
+        // Only a worse result disqualifies a conflict's recommended option; see `addChoices`.
         if conflictFix.failure?.isSideEffect != false, search.admits(conflictFix, in: index) {
           search.conflictFixes.append((index, conflictFix))
         } else {
@@ -57,13 +56,31 @@ package struct PlanSearch {
     return search.plan
   }
 
+  /// Completes a plan with the values that it suggests for its open decisions. Every claim about the
+  /// plan's outcome is read from the result.
+  package static func projection(of plan: RepairPlan) -> RepairPlan {
+    var search = PlanSearch(plan)
+    search.plan.rejected = [:]
+    search.addChoices(
+      plan.steps.indices.flatMap { step in
+        plan.open(in: step).compactMap { finding in
+          guard finding.rule.severity >= .medium, case let resolution = finding.resolution,
+            resolution.edits.isEmpty,
+            resolution.needs.allSatisfy({ $0.kind == .decision }), !resolution.example.isEmpty
+          else { return nil }
+          return (step, CheckedFix(fix: finding.fix(byAdvice: resolution.example)))
+        }
+      })
+    return search.plan
+  }
+
   mutating func run(_ checker: FixChecker, fixes: [String: CheckedFix]? = nil) -> RepairPlan {
     var isGrowing = addPatches(to: plan.steps.indices, checker, fixes: fixes)
     while isGrowing || addPatchWithFollowUps() {
       isGrowing = addPatches(to: plan.steps.indices, FixChecker(plan.result))
     }
     dropUnnecessaryPatches()
-    addConflictFixes()
+    addChoices(conflictFixes.filter { !plan.open(in: $0.step).isEmpty })
     return plan
   }
 
@@ -202,30 +219,55 @@ package struct PlanSearch {
         next.steps[step].patches.remove(at: index)
         guard let analyzed = analyze(next),
           case let effect = FixChecker(plan.result).effect(in: analyzed.result),
-          effect.added.isEmpty, effect.losses.isEmpty, effect.worsened.isEmpty
+          effect.added.isEmpty, effect.losses.isEmpty
         else { continue }
         plan = analyzed
       }
     }
   }
 
-  /// Adds the recommended option of each requirements conflict. The other patches were found
-  /// without these options, so they remain valid no matter which option the user chooses.
-  private mutating func addConflictFixes() {
+  /// Adds patches that only the user can choose, except for those that make a result worse. The other
+  /// patches were found without them, and so remain valid whatever the user chooses.
+  private mutating func addChoices(_ choices: [(step: Int, checked: CheckedFix)]) {
+    let steps = choices.groups(by: \.step)
+    guard !steps.isEmpty, steps.count == 1 || failure(adding: choices) != nil else { return }
+    let limit = WorkBudget(.plan, of: plan.source, atLeast: 1).analyses
+    for (count, step) in steps.enumerated() where !plan.open(in: step[0].step).isEmpty {
+      guard let failure = count < limit ? failure(adding: step) : .notChecked else { continue }
+      for (_, checked) in step {
+        plan.rejected[checked.fix.finding.fingerprint] = CheckedFix(
+          fix: checked.fix, failure: failure)
+      }
+    }
+  }
+
+  /// Adds choices to the plan, or returns why it cannot have them.
+  private mutating func failure(adding choices: [(step: Int, checked: CheckedFix)]) -> CheckedFix
+    .Failure?
+  {
     var next = plan
-    let open = conflictFixes.filter { !plan.open(in: $0.step).isEmpty }
-    for (step, checked) in open {
-      next.steps[step].patches.append(.init(checked: checked, round: 0))
+    for (step, checked) in choices {
+      next.steps[step].patches.append(.init(checked: checked, round: 0, isChoice: true))
     }
-    guard !open.isEmpty, let analyzed = next.analyzed() else { return }
-    let remaining = Set(analyzed.result.findings.map(\.fingerprint))
-    let holding = Set(plan.result.requirements.stated.filter(\.conclusion.holds).map(\.path))
-    let keepsInvariants = !analyzed.result.requirements.stated.contains {
-      $0.kind == .invariants && !$0.conclusion.holds && holding.contains($0.path)
+    guard let analyzed = next.analyzed() else { return .notEditable }
+    let findings = choices.map(\.checked.fix.finding)
+    let relaxed = findings.flatMap { $0.choice?.recommendedOption.gives ?? [] }.map(\.rawValue)
+    let difference = Difference(from: plan.result.compared, to: analyzed.result.compared)
+    if let worse = difference.worsened.first(where: {
+      !relaxed.contains(where: $0.statement.hasPrefix)
+    }) {
+      return worse.failure
     }
-    if keepsInvariants, remaining.isDisjoint(with: open.map(\.checked.fix.finding.fingerprint)) {
-      plan = analyzed
+    let planned = plan.stepIndices()
+    if let reopened = difference.new.first(where: { planned[$0.fingerprint] != nil }) {
+      return .adds(reopened.label)
     }
+    // A suggested value may be only a part of the answer.
+    guard findings.allSatisfy({ $0.resolution.edits.isEmpty || analyzed.closes($0) }) else {
+      return .remains
+    }
+    plan = analyzed
+    return nil
   }
 }
 

@@ -26,9 +26,10 @@ package struct RepairPlan: Sendable {
     /// The search round that found the patch. It applies on top of the patches of earlier rounds.
     let round: Int
 
+    /// Whether only the user may choose it, as with an option of a conflict or a suggested value.
+    package internal(set) var isChoice = false
+
     package var fix: SpecFix { checked.fix }
-    /// Whether the patch applies an option of a conflict, which only the user may choose.
-    package var isChoice: Bool { fix.finding.choice != nil }
   }
 
   package let source: Analysis

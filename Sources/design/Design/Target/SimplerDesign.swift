@@ -4,7 +4,6 @@ import Knowledge
 import SystemGraph
 import SystemModel
 import TextFormatting
-import YAMLDocument
 
 /// One database in place of an existing system's stores, if the adviser needs no more for the same
 /// requirements.
@@ -21,26 +20,15 @@ package struct SimplerDesign: Sendable {
 
   /// The requests per second that one database serves with a hundredfold margin.
   private static let smallLoad = 50.0
-  /// The keys that describe today's deployment, and not what the system must do.
-  private static let deploymentKeys = [
-    "data": ["store", "stores", "written_in", "conflict", "timestamps", "home", "owner"],
-    "operations": [
-      "settings", "reads_from", "session_by", "isolation", "coordinated_by",
-    ],
-  ]
 
   /// Returns `nil` unless the design is far too large for its load, team or budget, and the advice
   /// for its requirements is one database without a conflict.
-  package init?(_ analysis: Analysis, tables: () -> Tables?) {
+  package init?(_ analysis: Analysis, advice: () -> SystemAdvice?) {
     let graph = analysis.facts.graph
-    guard TargetDesign.canBeWritten(for: analysis), !graph.isUnbuilt,
-      graph.stores.allSatisfy({ $0.product != nil && $0.value.legacy?.value != true }),
-      let load = Self.peakLoad(of: analysis.description),
+    guard graph.stores.allSatisfy({ $0.product != nil && $0.value.legacy?.value != true }),
+      let load = analysis.description.peakLoad,
       let reason = Self.mismatch(in: analysis, load: load),
-      let file = Self.requirements(of: analysis, load: load)?.file(named: analysis.facts.file.name),
-      let spec = analysis.description.readEdit(file), let tables = tables(),
-      let advice = try? Adviser.advise(
-        analysis.evaluatingFacts(of: spec, in: file, withEstimates: true).facts, by: tables),
+      let advice = advice(),
       !advice.decisions.contains(where: \.isConflict)
     else { return nil }
     func text(_ paragraph: Paragraph, of topic: String) -> String? {
@@ -71,12 +59,6 @@ package struct SimplerDesign: Sendable {
     store.record["oversized"]?.isTrue == true
   }
 
-  /// The highest stated rate, in requests per second.
-  private static func peakLoad(of spec: SystemDescription) -> Double? {
-    spec.system.value.scale?.value.peakRate?.value.perSecond
-      ?? spec.operations.compactMap { $0.value.rate?.value.perSecond }.max()
-  }
-
   private static func mismatch(in analysis: Analysis, load: Double) -> String? {
     let (spec, stores) = (analysis.description, analysis.facts.graph.stores)
     let engineers = spec.team?.value.engineers?.value
@@ -89,53 +71,5 @@ package struct SimplerDesign: Sendable {
     let team = engineers.map { "a team of \($0)" } ?? "the system"
     return
       "\(team) runs \(English.count(stores.count, "store")) for a peak of \(rateText(load))\(isOverBudget ? ", far over the budget" : "")"
-  }
-
-  /// The spec without its deployment.
-  private static func requirements(of analysis: Analysis, load: Double) -> SpecTree? {
-    guard var tree = SpecTree(analysis.facts.file) else { return nil }
-    let stores = Set(tree["stores"].names)
-    tree.rest["system", "stage"] = "greenfield"
-    for key in ["coordination", "failure_detection", "automation", "accepted_risks"] {
-      tree.rest[key] = nil
-    }
-    for section in ["stores", "changes"] { tree[section] = tree[section].filter { _ in false } }
-    for service in analysis.facts.graph.services where !service.isExternal {
-      tree["services"][service.name] = .map([])
-    }
-    for (section, keys) in deploymentKeys {
-      for name in tree[section].names {
-        for key in keys { tree[section][name][key] = nil }
-      }
-    }
-    for name in tree["operations"].names {
-      tree["operations"][name] = removing(stores, from: tree["operations"][name])
-    }
-    // The adviser calls no system small unless every request has a rate. At worst, the peak is all writes.
-    let unrated = analysis.facts.graph.operations.filter {
-      $0.isRequest && $0.value.rate == nil && tree["operations"].contains($0.name)
-    }
-    let writers = Double(unrated.count { !$0.writes.isEmpty })
-    for operation in unrated {
-      let share = operation.writes.isEmpty ? load : load / writers
-      tree["operations"][operation.name]["rate"] = .text("\(share)/s")
-    }
-    return tree
-  }
-
-  /// Removes the brokers, caches and locks that an operation names.
-  private static func removing(_ stores: Set<String>, from value: YAMLValue) -> YAMLValue {
-    switch value {
-    case .text: return value
-    case .list(let items): return .list(items.map { removing(stores, from: $0) })
-    case .map(let entries):
-      let kept = entries.filter { entry in
-        let names = ([entry.value] + entry.value.items).compactMap(\.text)
-        return !["via", "holds"].contains(entry.key)
-          && (["service", "calls", "data", "do"].contains(entry.key)
-            || stores.isDisjoint(with: names))
-      }
-      return .map(kept.map { .init($0.key, removing(stores, from: $0.value)) })
-    }
   }
 }

@@ -20,7 +20,7 @@ package struct TargetDesign: Sendable {
   package private(set) var isChanged = false
   /// Whether the target keeps the comments and the layout of the user's spec.
   package private(set) var keepsLayout = true
-  /// The patches of the plan that it has.
+  /// The patches of the plan that it has, and whose findings it no longer has.
   package private(set) var fixes: [SpecFix] = []
   /// The product of each store that the advice describes.
   package internal(set) var products: [StoreProduct] = []
@@ -40,7 +40,10 @@ package struct TargetDesign: Sendable {
       return (path: fix.path, text: VisibleText.line(text))
     }
     // The comments shift the lines, so analyze the spec again, reusing the plan's model checks.
-    if write(editor, comments: comments, after: plan.unconditional) { self.fixes = fixes }
+    if write(editor, comments: comments, after: plan.unconditional) {
+      let open = Set(openFindings.map(\.fingerprint))
+      self.fixes = fixes.filter { !open.contains($0.finding.fingerprint) }
+    }
   }
 
   /// Writes a complete spec into the files of a new system's. Returns `nil` if it is not valid.

@@ -96,8 +96,13 @@ struct Outbox {
 struct IdempotencyKeys {
   let name: String
 
-  /// The time for which a key is kept if the spec gives no window, in seconds.
-  private static let usualWindow = 30.0 * 86400
+  /// The seconds for which a key is kept if the spec gives no window: 30 days, or one day if that
+  /// would be over a billion keys.
+  private static func usualWindow(of operation: OperationNode) -> Double {
+    let (day, month) = (86400.0, 30.0 * 86400)
+    guard case .double(let rate)? = operation.record["peak_rate"] else { return month }
+    return rate * month > 1e9 ? day : month
+  }
 
   var table: Table {
     var table = Table(name: name, key: [Column.idempotencyKey.name, Column.operation.name])
@@ -108,7 +113,9 @@ struct IdempotencyKeys {
   }
 
   func insert(
-    _ key: String, of scope: String, window: Duration?, keepsResponse: Bool, expires: Bool = true
+    _ key: String, of scope: String, window: Duration?, for operation: OperationNode,
+    keepsResponse: Bool,
+    expires: Bool = true
   ) -> Statement {
     let key = [
       Binding(.idempotencyKey, .computed(Names.identifier(key))), Binding(.operation, .text(scope)),
@@ -116,7 +123,8 @@ struct IdempotencyKeys {
     return Statement(.insertIfAbsent, name, key: key, onNoRow: .stop).with {
       $0.assignments =
         (keepsResponse ? [Binding(.response, .computed(Column.response.name))] : [])
-        + (expires ? [Binding(.expiresAt, .time(window?.inSeconds ?? Self.usualWindow))] : [])
+        + (expires
+          ? [Binding(.expiresAt, .time(window?.inSeconds ?? Self.usualWindow(of: operation)))] : [])
     }
   }
 

@@ -163,7 +163,7 @@ extension ProcedureBuilder {
       var record = model.keys.insert(
         name,
         of: index == first ? operation.name : "\(operation.name).\(procedure.steps[index].name)",
-        window: step.key?.window?.value,
+        window: step.key?.window?.value, for: operation,
         keepsResponse: isLast && trigger == .request && operation.value.calledBy.isEmpty)
       if !isOnce, !isLast { record.onNoRow = .skip }
       if trigger == .schedule {

@@ -110,7 +110,10 @@ private struct Fixer {
           report.checkedFix(for: patch.fix.finding).flatMap { $0.failure == nil ? $0 : nil }
         }
       passed = open.compactMap { finding, _ in
-        shown.first { $0.fix.finding === finding }
+        report.stepFix(for: finding).flatMap {
+          $0.fix.edits == report.checkedFix(for: finding)?.fix.edits ? nil : $0
+        }
+          ?? shown.first { $0.fix.finding === finding }
           ?? shown.first { $0.resolved.contains(finding.fingerprint) }
       }
     }

@@ -53,6 +53,9 @@ struct ApproachText: Sendable {
     (reported.summary, reported.parameters) = (prose.full(decision.summary), decision.parameters)
     (reported.reasons, reported.alternative) = (reasons, decision.alternative)
     (reported.costs, reported.page) = (decision.costs.map(prose.full), texts.page)
+    for case .requirement(_, let text) in decision.reasons {
+      reported.requirements.append(MarkdownText.code(text))
+    }
     reported.revisit = decision.revisit.map(prose.full)
     return reported
   }

@@ -57,7 +57,14 @@ package struct DecisionTable {
       // Show one decision per step and topic, preferring one that resolves a requirement conflict.
       return all.groups(by: \.direction.topic).flatMap { alike in
         let leading = alike.first { $0.finding.choice != nil } ?? alike[0]
-        return alike.filter { $0.finding.rule.id == leading.finding.rule.id }
+        // An operation that the patch leaves alone only benefits from the decision.
+        let edited = Set(steps[index].edits.map { $0.keys.prefix(2).joined(separator: ".") })
+        return alike.filter {
+          $0.finding.rule.id == leading.finding.rule.id
+            && ($0.finding === leading.finding || $0.finding.subject.kind != .operation
+              || !edited.contains(leading.finding.subject.path)
+              || edited.contains($0.finding.subject.path))
+        }
       }
     }
   }
@@ -110,7 +117,8 @@ package struct DecisionTable {
     let uses = (isAboutComponent ? [subjects] : [subjects, related]).lazy.map {
       names in
       decisions.filter { names.contains($0.subject.name) }.prefix(ReportResult.rowLimit)
-        .compactMap { decision in practice(decision).map { (name: decision.subject.name, text: $0) }
+        .compactMap { decision in
+          practice(decision, in: analysis).map { (name: decision.subject.name, text: $0) }
         }
     }.first { !$0.isEmpty }
     guard let alike = uses?.groups(by: \.text).first else { return nil }
@@ -118,7 +126,7 @@ package struct DecisionTable {
     return alike[0].text + (Set(users) == Set(named) ? "" : " (\(names(users)))")
   }
 
-  private func practice(_ choice: ApproachChoice) -> String? {
+  private func practice(_ choice: ApproachChoice, in analysis: Analysis) -> String? {
     if choice.topic.decides == .partition {
       return report.approach.approach.operations.first { $0.name == choice.subject.name }?
         .inPartition
@@ -130,10 +138,35 @@ package struct DecisionTable {
 
   private func decision(_ change: Change) -> String {
     let root = analysis.conflict(explaining: change.finding) ?? change.finding
-    guard let option = root.choice?.recommendedOption else { return change.direction.decision }
+    guard let option = root.choice?.recommendedOption else {
+      return advised(change) ?? replication(after: change) ?? change.direction.decision
+    }
     return (root.choice?.reason == nil ? "your choice; assumed: " : "")
       + English.lowercasingFirst(
         String(Sentences.first(prose.full(option.summary)).trimmingSuffix(".")))
+  }
+
+  /// The adviser's answer for the finding's subject, if it is one that the step leads to.
+  private func advised(_ change: Change) -> String? {
+    guard !change.direction.answers.isEmpty, let advice = report.advice else { return nil }
+    let decisions = advice.decisions.filter {
+      change.direction.answers.contains("\($0.topic).\($0.option)")
+        && $0.subjects.contains(change.finding.subject.name)
+    }
+    return advice.passages(.answer, of: decisions).first?.text
+  }
+
+  /// The new replication scheme of the store at fault. It is read from the patched spec, because the
+  /// adviser knows no product.
+  private func replication(after change: Change) -> String? {
+    guard change.direction.topic == .replication else { return nil }
+    let schemes = [analysis, report.projection.result].map { analysis in
+      analysis.approachChoices.first {
+        Approach.aspect(of: $0.topic) == .replication
+          && change.finding.subjectsAtFault.contains($0.subject.name)
+      }.flatMap { practice($0, in: analysis) }
+    }
+    return schemes[0] == schemes[1] ? nil : schemes[1]
   }
 
   /// The rows for the user's own tables.
@@ -184,7 +217,8 @@ extension Analysis {
 extension Finding {
   /// The components that the finding's remedies change, or else its subject.
   var subjectsAtFault: [String] {
-    let isAboutFailure = choice == nil && rule.category == "spof"
+    let isAboutFailure =
+      choice == nil && (rule.category == "spof" || !rule.reports.isEmpty && layoutEdits != nil)
     let components = isAboutFailure ? advice.compactMap(\.component) : []
     return components.isEmpty ? [subject.name] : components
   }

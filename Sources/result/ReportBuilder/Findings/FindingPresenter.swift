@@ -45,6 +45,8 @@ package final class FindingPresenter: Sendable {
     }
     let patches = withPatches ? StepPatch.all(of: plan, count: parts.count) : parts.map { _ in nil }
     let replacements = plan.replacements
+    // The projection uses every core, so it must not start among the parallel steps.
+    _ = report.projection
     return Chunks.map(Array(shown), smallest: 4) {
       $0.map { index in
         let entry = entries[index]
@@ -175,8 +177,11 @@ package final class FindingPresenter: Sendable {
     func failed(_ part: StepPart) -> CheckedFix? {
       rejected ?? plan?.rejected[part.findings[0].fingerprint]
     }
-    var changes = parts.map {
-      writer.change(for: $0, namesSubject: namesSubject, rejected: failed($0))
+    var changes = parts.map { part in
+      var change = writer.change(for: part, namesSubject: namesSubject, rejected: failed(part))
+      // A later patch can reopen a finding.
+      if let plan, !part.findings.allSatisfy(plan.closes) { change.verifiedStates = nil }
+      return change
     }
     if changes.isEmpty {
       let steps = Phrasing.steps(plan?.steps(affecting: first) ?? [])
@@ -192,10 +197,11 @@ package final class FindingPresenter: Sendable {
       ? []
       : unique(
         open.flatMap(
-          ResolutionText(prose: prose, analysis: plan?.result ?? report.analysis).paragraphs))
-    let notes =
-      [patch?.note, limitNote(open.compactMap(\.rejected))].compactMap(\.self)
-      + costsToResults(of: fixes, in: plan)
+          ResolutionText(
+            prose: prose, analysis: plan?.result ?? report.analysis,
+            withheld: report.projection.rejected
+          ).paragraphs))
+    let notes = [patch?.note, limitNote(open.compactMap(\.rejected))].compactMap(\.self)
     var step = ReportedStep(
       title: MarkdownText.fragment(Phrasing.capitalized(first.rule.title)), changes: changes)
     step.findings = groups.flatMap(\.findings).map {
@@ -210,7 +216,10 @@ package final class FindingPresenter: Sendable {
     step.problem = [impact, step.mechanism].compactMap(\.self).joined(separator: " ")
     step.consequences = self.consequences(consequences, of: first)
     step.furtherProblems = furtherProblems(groups.flatMap(\.findings))
-    step.closesAll = plan.map { groups.flatMap(\.findings).allSatisfy($0.closes) } ?? false
+    step.closesAll =
+      plan.map { plan in
+        groups.flatMap(\.findings).allSatisfy { plan.closes($0) || report.projection.closes($0) }
+      } ?? false
     step.measuredCost = ImpactText.sentences(fixes.flatMap(\.impacts))
     step.toVerify = toVerify(first, hasEdits: !changes[0].edits.isEmpty || !needs.isEmpty)
     (step.patch, step.needs) = (patch?.text, needs)
@@ -241,7 +250,12 @@ package final class FindingPresenter: Sendable {
 
   /// Returns a sentence for each distinct high or critical finding other than the main one.
   private func furtherProblems(_ findings: [Finding]) -> [String] {
-    let serious = findings.dropFirst().filter { $0.rule.severity >= .high }
+    let serious = findings.dropFirst().filter {
+      // A separate fault in the same protocol has its own instruction, which needs its problem.
+      $0.rule.severity >= .high
+        || $0.rule.severity >= .medium && $0.violation != nil && report.cause(of: $0) == nil
+          && $0.subject.path == findings[0].subject.path
+    }
     let distinct = ([findings[0]] + serious).uniqued { [$0.label.problem, $0.subject.path] }
     var shapes = DistinctTexts()
     let texts = distinct.compactMap { finding -> String? in
@@ -303,20 +317,6 @@ package final class FindingPresenter: Sendable {
         assumptions: violation.assumptions.isEmpty
           ? nil : ViolationSections.markdown(violation.assumptions.joined(separator: " ")),
         trace: violation.trace)
-    }
-  }
-
-  /// Returns a sentence for each requirement whose result the fixes worsen, unless a later patch
-  /// restores it.
-  private func costsToResults(of fixes: [CheckedFix], in plan: RepairPlan?) -> [String] {
-    fixes.flatMap(\.worsened).uniqued(on: \.name).filter { name, conclusion in
-      plan?.result.requirements.stated.contains {
-        $0.name == name && $0.status >= conclusion.status
-      } ?? true
-    }.map { name, conclusion in
-      let label = conclusion.status.label
-      return
-        "After this change, \(MarkdownText.code(name)) is \(label)\(conclusion.holds ? "" : ", because") \(conclusion.reason)."
     }
   }
 

@@ -34,6 +34,12 @@ package struct FindingSummary: Sendable {
     /// The entry's position by importance, before the plan moves requirement conflicts forward.
     fileprivate(set) var importance = 0
 
+    /// The path of the operation, if the entry is a counterexample to the protocol of only that one.
+    fileprivate var protocolOwner: String? {
+      group.findings.count == 1 && first.violation != nil && first.choice == nil
+        && first.subject.kind == .operation ? first.subject.path : nil
+    }
+
     fileprivate init(_ causes: [Cause]) {
       group = FindingGroup(rule: causes[0].root.rule, findings: causes.map(\.root))
       (consequences, related) = (causes.flatMap(\.consequences), causes.flatMap(\.related))
@@ -59,9 +65,10 @@ package struct FindingSummary: Sendable {
       .sorted { $0[0] < $1[0] }.map { Entry($0.map { causes[$0] }) }
     let minor = all.filter { $0.severity < .medium }.sorted { $0.severity > $1.severity }
     var entries: [Entry] = []
+    // The entries that presume one safeguard share a step, as do the faults in one protocol.
     var bySafeguard: [String: Int] = [:]
     for entry in all where entry.severity >= .medium {
-      let safeguard = entry.first.presumption?.id
+      let safeguard = entry.first.presumption?.id ?? entry.protocolOwner
       if let index = safeguard.flatMap({ bySafeguard[$0] }),
         entries[index].severity >= entry.severity
       {

@@ -37,6 +37,7 @@ extension ReportedConflict {
     }
     let needs = finding.resolution.needs
     return needs.contains { $0.pattern != nil || finding.choice?.store != nil }
+      || report.plan().rejected[finding.fingerprint]?.failure?.isSideEffect == true
       ? .followedWithNewFlow : .followed
   }
 

@@ -11,7 +11,8 @@ extension Verdict {
     case .incomplete: "incomplete"
     case .toVerify: "needs verification"
     case .atRisk: "at risk"
-    case .nothingSerious: "no serious problem reported"
+    case .nothingSerious:
+      "no serious problem reported" + (accepted.isEmpty ? "" : ", with unmet requirements")
     case .nothingFound: "no problem found"
     }
   }

@@ -11,11 +11,11 @@ final class FixJSON: Sendable {
     self.report = report
     presenter = FindingPresenter(report)
     // Check all fixes now. Checking uses every core, so it must not start during rendering.
-    for finding in report.analysis.findings { _ = report.checkedFix(for: finding) }
+    for finding in report.analysis.findings { _ = report.stepFix(for: finding) }
   }
 
   func add(to object: inout JSONObject, for finding: Finding) {
-    guard let checked = report.checkedFix(for: finding) else { return }
+    guard let checked = report.stepFix(for: finding) else { return }
     guard checked.failure != .notChecked else { return object["fix_not_checked"] = true }
     if case .object(var violation)? = object["violation"], !report.hasModelCheckedFix(finding) {
       violation["fix"] = nil

@@ -15,7 +15,7 @@ extension DesignPair {
     .init(
       title: title.trimmingPrefix("the ") + (design.isProposal && !isSameSpec ? " (proposed)" : ""),
       isProposal: design.isProposal, stores: design.stores,
-      requirements: design.requirements.map { ($0.subject, $0.key, .init($0.status)) },
+      requirements: design.requirements.map { ($0.subject, $0.key, $0.status) },
       problems: design.problems, latencies: design.latencies,
       cost: design.isPriced ? design.cost.json : .null)
   }

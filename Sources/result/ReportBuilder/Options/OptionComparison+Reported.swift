@@ -107,7 +107,7 @@ extension OptionComparison {
       return ["**Nothing that dsdesign compares separates the designs.**"]
     }
     let lacking = names.indices.filter { index in
-      names.indices.contains { requirements.dominates($0, index) }
+      names.indices.contains { meetsMore($0, than: index) }
     }
     let viable = names.indices.filter { !lacking.contains($0) }
     var sentences = ["**The choice is a trade-off.**"]

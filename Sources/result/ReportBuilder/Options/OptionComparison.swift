@@ -1,6 +1,7 @@
 import Analysis
 import Design
 import Evidence
+import Knowledge
 import SystemModel
 
 /// Compares designs for one problem, and says which is better. `review` and `diff` both print it.
@@ -65,10 +66,10 @@ package struct OptionComparison {
   private func reason(for one: Int, over other: Int) -> Reason? {
     guard !coverage.isWorse(one, than: other) else { return nil }
     if criteria.dominates(one, other) { return .dominance }
-    if requirements.dominates(one, other) { return .requirements }
+    if meetsMore(one, than: other) { return .requirements }
     // The spec's `priorities` cannot make a design the winner if that design does worse on
     // requirements or has a serious defect that the other design avoids.
-    guard !requirements.dominates(other, one),
+    guard !meetsMore(other, than: one),
       !problems.contains(where: { $0.favors(other, over: one) })
     else { return nil }
     for goal in PriorityOrder(source.analyses[0].description).goals {
@@ -80,6 +81,10 @@ package struct OptionComparison {
       }
     }
     return nil
+  }
+
+  func meetsMore(_ one: Int, than other: Int) -> Bool {
+    Difference(from: source.analyses[other].compared, to: source.analyses[one].compared).meetsMore
   }
 
   /// The priorities that no criterion measures.

@@ -159,9 +159,12 @@ package struct PlanText {
     func byPath(_ analysis: Analysis) -> [[String]: StatedRequirement] {
       Dictionary(analysis.requirements.stated.map { ($0.path, $0) }) { first, _ in first }
     }
-    let (chosen, unconditional) = (byPath(plan.result), byPath(plan.unconditional))
-    let options = plan.patches.filter(\.isChoice).map(\.fix)
-    let indices = plan.stepIndices()
+    let projection = report.projection
+    let (chosen, patched, unconditional) = (
+      byPath(projection.result), byPath(plan.result), byPath(plan.unconditional)
+    )
+    let options = projection.patches.filter(\.isChoice).map(\.fix)
+    let indices = projection.stepIndices()
     func steps(of findings: some Sequence<Finding>) -> String {
       let all = Set(findings.prefix(ReportResult.rowLimit).compactMap { indices[$0.fingerprint] })
       return all.isEmpty ? "" : " (\(Phrasing.steps(all.sorted())))"
@@ -181,7 +184,7 @@ package struct PlanText {
         finding.choice?.store != nil
           && !options.contains { $0.finding.fingerprint == finding.fingerprint }
       }
-      + plan.result.findings.filter {
+      + projection.result.findings.filter {
         [.consistency, .dataLoss].contains($0.broken)
           && $0.subject.names(of: "stores").contains {
             report.analysis.facts.graph.store($0)?.allRegions.count ?? 0 > 1
@@ -207,17 +210,21 @@ package struct PlanText {
       let result =
         after.status == .met
         ? "met" : after.reason == stated.reason ? "same condition" : "met if \(after.reason)"
-      return relaxed ?? result
+      let premise =
+        patched[stated.path]?.conclusion.holds == true ? "" : ", with the suggested values"
+      return relaxed ?? result + premise
         + steps(of: causes(stated) + (needsChoice ? options.map(\.finding) : []))
     }
-    return outcomes.merging(plan.result.keyResults.map { ($0.path, $0.conclusion.status.label) }) {
+    return outcomes.merging(
+      projection.result.keyResults.map { ($0.path, $0.conclusion.status.label) }
+    ) {
       own, _ in own
     }
   }
 
   /// The requirements that are unverified after the plan, and that no step addresses.
   var unsettled: [StatedRequirement] {
-    plan.result.requirements.stated.filter {
+    report.projection.result.requirements.stated.filter {
       $0.status == .notShown && $0.finding == nil && !$0.isAccepted
     }
   }

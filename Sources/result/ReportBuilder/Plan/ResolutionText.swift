@@ -13,6 +13,8 @@ struct ResolutionText {
   let prose: Prose
   /// The analysis of the patched spec.
   let analysis: Analysis
+  /// The suggested values that the plan could not take, by the fingerprint of their finding.
+  let withheld: [String: CheckedFix]
 
   /// The maximum number of spec keys in one sentence.
   private static let keyLimit = 8
@@ -64,10 +66,14 @@ struct ResolutionText {
     let page =
       need.pattern.map { " \(MarkdownText.code("dsdesign explain \($0)")) shows a tested example." }
       ?? ""
-    let record =
-      Self.keys(narrowed(alike.flatMap(\.record), to: analysis.causes(of: finding))).map {
-        " \($0)"
-      } ?? ""
+    let failure = withheld[finding.fingerprint]?.failure.flatMap { $0 == .notEditable ? nil : $0 }
+    let lines = alike.flatMap(\.record).map {
+      (edit: $0.edit, hasValue: $0.hasValue && failure == nil)
+    }
+    let warning = finding.choice != nil && failure?.isSideEffect == true ? failure?.sentence : nil
+    let record = [Self.keys(narrowed(lines, to: analysis.causes(of: finding))), warning].compactMap(
+      \.self
+    ).map { " \($0)" }.joined()
     return "**\(need.kind.verb)** \(prose.part(need.text)).\(record)\(page)"
   }
 

@@ -95,7 +95,9 @@ final class ResultBuilder: Sendable {
 
   var verdict: ReportedVerdict {
     let headline = Once { FindingSummary.headline(of: self.report) }
-    return ReportedVerdict(status: .init(report.verdict.status), headline: headline)
+    var verdict = ReportedVerdict(status: .init(report.verdict.status), headline: headline)
+    verdict.unmet = unique(report.verdict.accepted.map(\.name))
+    return verdict
   }
 
   var risks: [ReportedRisk] {
