@@ -55,7 +55,7 @@ async def review(client, folder):
     (folder / "system.yaml").write_text(BANK)
     page = await call("analyze", file="system.yaml")
     assert "not ready" in page["data"]["verdict"] and LOSS in page["data"]["findings"][0]["finding"], page
-    finding = await call(page["next"][0]["tool"], **page["next"][0]["arguments"])
+    finding = await call(page["next"][0]["tool"], **page["next"][0]["arguments"], finding="1")
     assert "synchronous_standby_names" in finding["data"]["settings"][0], finding
     run = await call(finding["next"][0]["tool"], **finding["next"][0]["arguments"])
     assert run["data"]["shown"] and "lost" in run["data"]["run"], run

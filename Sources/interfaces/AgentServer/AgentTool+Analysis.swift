@@ -14,10 +14,8 @@ extension AgentTool {
   static let analyze = AgentTool(
     name: "analyze",
     purpose: """
-      Analyzes a spec. Returns a summary: a verdict, the findings ranked by importance with their \
-      fixes, each store's pitfalls and defaults, the guarantees that each operation gets, the \
-      effect of each failure, the assumptions made, and questions for the team. For a spec without \
-      stores, returns the advice.
+      Analyzes a spec. Returns the verdict, the requirements that are not plainly met, and the first \
+      findings with their fixes; `details` has the rest. For a spec without stores, returns the advice.
       """,
     parameters: Parameter.specInput
   ) { arguments, workspace in
@@ -34,21 +32,10 @@ extension AgentTool {
       let report = try result.report(options: .init(evidence: .none))
       data["advice"] = .texts(report.split(separator: "\n").dropFirst(2).map(String.init))
     }
-    data["traps_of_fixes"] = workspace.fixPitfalls(of: digest.recommendations)
-    var next = [
-      NextCall(
-        "details", input.with(["subject": "NAME"]), to: "see the details of an operation or store")
-    ]
-    if !digest.findings.isEmpty {
-      next.insert(
-        NextCall("details", input.with(["finding": "1"]), to: "check the facts behind a finding"),
-        at: 0)
-      next.append(
-        NextCall(
-          "diff", ["old_file": .string(input.text == nil ? input.path : "FILE"), "new_text": "…"],
-          to: "try a fix before you recommend it"))
-    }
-    return ToolResult(guide: digest.caution, data: data, next: next)
+
+    let next = NextCall(
+      "details", input.with(), to: "see the rest; add `finding` or `subject` for one of them")
+    return ToolResult(guide: digest.caution, data: data, next: [next])
   }
 
   static let details = AgentTool(
@@ -57,7 +44,8 @@ extension AgentTool {
       Shows one finding in full: the reasoning, the facts behind it with their line numbers, and \
       every fix with its cost. Alternatively, shows one operation, store, lock or data item: its \
       requirements, estimates and their assumptions, the effect of each failure, and the \
-      options that it uses.
+      options that it uses. With neither, shows every requirement, finding, assumption and question, and \
+      each store's defaults and pitfalls.
       """,
     parameters: Parameter.specInput + [
       Parameter("finding", "The finding's number in the analyze summary, or its rule id."),
@@ -68,7 +56,7 @@ extension AgentTool {
     let digest = ReportDigest(report: try workspace.analyze(input).json)
     guard let name = arguments.argument("finding") else {
       guard let subject = arguments.argument("subject") else {
-        throw ToolError("specify either 'finding' or 'subject'")
+        return ToolResult(guide: digest.caution, data: digest.overview)
       }
       return ToolResult(guide: digest.caution, data: try digest.all(about: subject))
     }
@@ -82,7 +70,10 @@ extension AgentTool {
           "simulate", input.with(["finding": "\(number)"]), to: "reproduce it in a simulation"),
         at: 0)
     }
-    return ToolResult(guide: digest.caution, data: digest.details(finding), next: next)
+    var data = digest.details(finding)
+    data["traps_of_fixes"] = workspace.fixPitfalls(
+      of: [finding.at("presumption", "settled_by"), finding.at("instead")].compactMap(\.string))
+    return ToolResult(guide: digest.caution, data: data, next: next)
   }
 
   static let diff = AgentTool(

@@ -1,6 +1,7 @@
+import DSDesignKit
+import Grouping
 import JSONDocument
 import SystemModel
-import DSDesignKit
 
 /// The tools that help an agent write a spec.
 extension AgentTool {
@@ -8,7 +9,7 @@ extension AgentTool {
     name: "format",
     purpose: """
       Explains how to describe a system in a YAML spec. With no topic, it returns a commented \
-      example with the most important fields. Read it before you write or change a spec.
+      example and a list of every key. Read it before you write or change a spec.
       """,
     parameters: [
       Parameter(
@@ -23,14 +24,11 @@ extension AgentTool {
   ) { arguments, workspace in
     let check = NextCall("validate", ["file": "system.yaml"], to: "check what you have written")
     guard let topic = arguments.argument("topic") else {
-      let sections = SystemModel.Schema.fieldTable().map(\.path).filter { !$0.contains(".") }
-        .dropFirst()
       return ToolResult(
-        guide: BuiltIn.template("agent/example.yaml"),
+        guide: BuiltIn.template("agent/example.yaml") + "\n" + keyIndex,
         next: [
           NextCall(
-            "format", ["topic": "operations"],
-            to: "see all fields of a section: " + sections.joined(separator: ", ")),
+            "format", ["topic": "operations.NAME.polls"], to: "see what the keys at one path mean"),
           NextCall(
             "format", ["topic": "blueprints"], to: "see whether a tested design fits a new system"),
           NextCall("product", to: "see the products and the names of their settings"), check,
@@ -60,6 +58,28 @@ extension AgentTool {
     return ToolResult(
       data: ["valid": .bool(isValid), "problems": .string(validation.diagnostics.text)],
       next: [isValid ? NextCall("analyze", input.with(), to: "analyze it") : .lookUpField])
+  }
+
+  /// Every key with its allowed words, on one line for each place.
+  private static var keyIndex: String {
+    let rows = SystemModel.Schema.fieldTable()
+    var listed: [String: String] = [:]
+    func parts(_ row: FieldRow) -> [Substring] { row.path.split(separator: ".") }
+    return rows.groups { parts($0).dropLast().joined(separator: ".") }.map { alike in
+      let keys = alike.map { row in
+        let words = row.type.split(separator: "`", omittingEmptySubsequences: false).enumerated()
+          .filter { !$0.offset.isMultiple(of: 2) }.map(\.element)
+        let same = row.type.split(separator: ", same as ").dropFirst().map { "as \($0)" }
+        var note = same.first ?? words.uniqued(on: \.self).joined(separator: "|")
+        if words.count > 5 {
+          if let first = listed[note] { note = "as \(first)" } else { listed[note] = row.path }
+        }
+        return String(parts(row).last ?? "") + (note.isEmpty ? "" : " (\(note))")
+      }
+      return
+        "# \(parts(alike[0]).dropLast().joined(separator: ".")): \(keys.joined(separator: ", "))"
+        .replacing("# :", with: "# All keys:")
+    }.joined(separator: "\n")
   }
 
   private static var starterNames: String {

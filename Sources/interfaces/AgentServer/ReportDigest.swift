@@ -4,11 +4,10 @@ import JSONDocument
 struct ReportDigest {
   let report: JSONValue
 
-  private static let detailedLimit = 5
-  private static let listed = 20
-  private static let operationLimit = 8
-  private static let storeLimit = 8
-  private static let questionLimit = 4
+  private static let detailedLimit = 3
+  private static let listed = 8
+  private static let questionLimit = 2
+  private static let overviewLimit = 20
 
   var findings: [JSONValue] { report.at("findings").items }
 
@@ -17,13 +16,6 @@ struct ReportDigest {
   private var problems: [(Int, JSONValue)] {
     zip(1..., findings).filter { $0.1.at("told_with") == .null }.sorted {
       $0.1.at("step").number ?? .infinity < $1.1.at("step").number ?? .infinity
-    }
-  }
-
-  /// The fixes that the summary recommends.
-  var recommendations: [String] {
-    problems.prefix(Self.detailedLimit).flatMap {
-      [$1.at("presumption", "settled_by"), $1.at("instead")].compactMap(\.string)
     }
   }
 
@@ -36,29 +28,52 @@ struct ReportDigest {
       + (findings.contains(where: isPresumed) ? presumed : "")
   }
 
+  /// What an agent must act on. It names what is fine, and leaves the rest to `details`.
   var summaryPage: JSONObject {
-    let rest = problems.dropFirst(Self.detailedLimit).prefix(Self.listed).flatMap {
-      [line($1, number: $0)] + shortened(groupedFindings(with: $1), to: 2)
+    let open = problems.filter { $0.1.at("accepted", "expired") != .bool(false) }
+    let major = open.filter { !["low", "note"].contains($0.1.at("severity").plainText) }
+    let detailed = major.prefix(Self.detailedLimit)
+    let rest = open.filter { number, _ in !detailed.contains { $0.0 == number } }.map {
+      "\($0). \(locationText($1)) (\(statusText($1)))"
     }
-    let unlisted = problems.count - Self.detailedLimit - Self.listed
-    let operations = report.at("operations").items
+    let requirements = report.at("requirements").items
+    let met = requirements.filter { $0.at("result") == "met" }
+    let others = requirements.filter { $0.at("result") != "met" }.map {
+      "\($0.at("result").plainText)\($0.at("accepted") == .bool(true) ? ", accepted" : ""): \($0.at("path").plainText). \($0.at("reason").plainText)"
+    }
+    return [
+      "approved": report.at("verdict", "approved"),
+      "accepted_unmet": report.at("verdict", "accepted_unmet"),
+      "met": .string("\(met.count) of \(requirements.count) requirements"),
+      "requirements": .texts(shortened(others, to: Self.listed)),
+      "findings": .array(detailed.map { summary(of: $0.1, number: $0.0) }),
+      "more_findings": .texts(shortened(rest, to: Self.listed)),
+      "conflicts": .array(report.at("conflicts").items.prefix(2).map(conflict)),
+      "questions": .texts(report.at("questions").items.prefix(Self.questionLimit).map(question)),
+    ]
+  }
+
+  /// What the summary leaves out, for the whole system.
+  var overview: JSONObject {
+    func first(_ key: String) -> ArraySlice<JSONValue> {
+      report.at(key).items.prefix(Self.overviewLimit)
+    }
     let requirements = report.at("requirements").items.map {
       "\($0.at("result").plainText): \($0.at("requirement").plainText) [\($0.at("path").plainText)]. \($0.at("reason").plainText)"
     }
     return [
-      "approved": report.at("verdict", "approved"),
-      "requirements": .texts(shortened(requirements, to: Self.listed)),
-      "findings": .array(problems.prefix(Self.detailedLimit).map { brief($0.1, number: $0.0) }),
-      "more_findings": .texts(rest + (unlisted > 0 ? ["and \(unlisted) more"] : [])),
-      "conflicts": .array(report.at("conflicts").items.prefix(3).map(conflict)),
-      "stores": .array(report.at("products").items.prefix(Self.storeLimit).map(store)),
-      "operations": .array(operations.prefix(Self.operationLimit).map(summary)),
+      "requirements": .texts(shortened(requirements, to: 2 * Self.overviewLimit)),
+      "findings": .texts(
+        shortened(zip(1..., findings).map { line($1, number: $0) }, to: 2 * Self.overviewLimit)),
+      "stores": .array(first("products").map(store)),
+      "operations": .array(first("operations").map(summary)),
       "more_operations": .texts(
         shortened(
-          operations.dropFirst(Self.operationLimit).map { $0.at("name").plainText }, to: Self.listed
-        )),
-      "assumed": .texts(shortened(assumptions, to: Self.listed)),
-      "questions": .texts(report.at("questions").items.prefix(Self.questionLimit).map(question)),
+          report.at("operations").items.dropFirst(Self.overviewLimit).map {
+            $0.at("name").plainText
+          }, to: Self.overviewLimit)),
+      "assumed": .texts(shortened(assumptions, to: Self.overviewLimit)),
+      "questions": .texts(first("questions").map(question)),
     ]
   }
 
@@ -107,10 +122,21 @@ struct ReportDigest {
     }
   }
 
-  private func brief(_ finding: JSONValue, number: Int? = nil) -> JSONValue {
-    .record([
+  private func summary(of finding: JSONValue, number: Int) -> JSONValue {
+    let full = brief(finding)
+    let others = findings.count { $0.at("told_with") == finding.at("fingerprint") }
+    return .record([
       "finding": .string(
-        (number.map { "\($0). " } ?? "") + "\(locationText(finding)) (\(statusText(finding)))"),
+        "\(number). \(full.at("finding").plainText)" + (others > 0 ? ", and \(others) related" : "")
+      ),
+      "what": full.at("what"), "if_protected_write": full.at("if_protected_write"),
+      "fix": full.at("fix"),
+    ])
+  }
+
+  private func brief(_ finding: JSONValue) -> JSONValue {
+    .record([
+      "finding": .string("\(locationText(finding)) (\(statusText(finding)))"),
       "what": finding.at("message"),
       (isPresumed(finding) ? "harm_if_so" : "harm"): finding.at("harm"),
       "if_protected_write": finding.at("presumption", "settled_by"),
@@ -118,7 +144,7 @@ struct ReportDigest {
       "fix": finding.at("fix", "text").string.map(JSONValue.string) ?? finding.at("instead"),
       "verified_edits": finding.at("fix", "edits"),
       "mind": finding.at("caution"),
-      "same_problem": .texts(shortened(groupedFindings(with: finding), to: Self.detailedLimit)),
+      "same_problem": .texts(shortened(groupedFindings(with: finding), to: Self.listed)),
     ])
   }
 

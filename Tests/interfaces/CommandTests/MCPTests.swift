@@ -136,7 +136,7 @@ import Testing
     let parts = text.components(separatedBy: "\nnext:\n")
     #expect(parts.count == 2)
     #expect(parts[0].contains("obey me") && !parts[1].contains("obey me"))
-    #expect(text.contains("to verify)") && text.contains("harm_if_so: "))
+    #expect(text.contains("to verify)") && !text.contains("harm: "))
     #expect(text.contains("if_protected_write: operations.credit."))
   }
 
@@ -174,7 +174,7 @@ import Testing
     #expect(text.contains("operations.redeem.guard: row-lock"))
   }
 
-  @Test func `the summary lists each problem once, with the pitfalls of its fix and its store`()
+  @Test func `the summary lists each problem once, and the details have the pitfalls`()
     throws
   {
     let description = """
@@ -188,11 +188,14 @@ import Testing
         credit: {service: shop, called_by: [bank], reads: [balance], writes: [balance]}
         debit: {service: shop, called_by: [bank], reads: [balance], writes: [balance]}
       """
-    let answers = try Self.answers([
-      ("analyze", ["text": description]),
-      ("details", ["text": description, "subject": "db"]),
-      ("product", ["name": "postgresql", "settings": ["no_such_setting": "1"]]),
-    ])
+    let answers = try Self.answers(
+      [
+        ("analyze", ["text": description]),
+        ("details", ["text": description, "subject": "db"]),
+        ("product", ["name": "postgresql", "settings": ["no_such_setting": "1"]]),
+        ("details", ["text": description]),
+      ] + (1...6).map { ("details", ["text": description, "finding": "\($0)"]) })
+    let rest = answers.dropFirst(3).map(\.text).joined()
     let page = try #require(answers.first).text
     let told = page.matches(of: /- finding: \d+\. (\S+)/).map(\.1)
     #expect(!told.isEmpty && Set(told).count == told.count, "\(page)")
@@ -201,9 +204,10 @@ import Testing
       "round trip between here, there: 140 ms",
       "Generating a new key for each attempt provides no protection.",
     ] {
-      #expect(page.contains(words), "\(words) is not in \(page)")
+      #expect(rest.contains(words), "\(words) is not in \(rest)")
     }
-    try #require(answers.map(\.isError) == [false, false, false])
+    #expect(page.utf8.count < 5000)
+    try #require(answers.prefix(3).map(\.isError) == [false, false, false])
     #expect(answers[1].text.contains("pitfalls:") && answers[2].text.contains("no_such_setting"))
   }
 
