@@ -23,7 +23,7 @@ jobs:
           apt-get update -qq
           apt-get install -y -qq --no-install-recommends curl jq make
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # The API check needs its baseline commit.
       - name: Install micromamba
