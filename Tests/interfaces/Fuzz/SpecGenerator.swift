@@ -73,12 +73,17 @@ struct SpecGenerator {
       let isNeeded =
         field.isRequired || counts[field.key] != nil || field.key == "topology"
         || field.key == "zones"
+        || type.recordName.hasSuffix("-tiers") && pairs.isEmpty && field.key == "region"
       guard isNeeded || (isUsual ? !random.oneIn(6) : random.oneIn(sparseness)) else { continue }
       pairs.append((field.key, value(field.syntax, of: field)))
     }
     // A store's `replication` must not contradict the one in its `guarantees`.
     if pairs.contains(where: { $0.key == "guarantees" }) {
       pairs.removeAll { $0.key == "replication" }
+    }
+    // Only a consumer limits its own rate.
+    if type.recordName == "operation", !pairs.contains(where: { $0.key == "consumes" }) {
+      pairs.removeAll { $0.key == "rate_limit" }
     }
     return .map(pairs)
   }
