@@ -37,7 +37,7 @@ struct PlanLaws {
       guard !steps.isEmpty else { return }
       let planned = try Sample(report.projection.result.facts.file).result.analysis
       let open = Set(
-        planned.findings.filter { !$0.isAccepted && $0.rule.severity >= .medium }.map(\.fingerprint)
+        planned.findings.filter { !$0.isAccepted }.map(\.fingerprint)
       )
       for step in steps where step.step.closesAll {
         cases.expect(
@@ -75,6 +75,10 @@ struct PlanLaws {
           "no step says what closes \(finding.shortName)")
       }
       cases.expect(results(plan.result) == results(typed.result.analysis), "the results differ")
+      let before = results(sample.result.analysis)
+      for (path, status) in results(plan.unconditional) {
+        cases.expect(status <= before[path] ?? .notMet, "the plan makes \(path) \(status)")
+      }
       let target = try #require(report.target).analysis.requirements.stated.map(\.text)
       cases.expect(
         Set(target).isSuperset(of: sample.result.analysis.requirements.stated.map(\.text)),

@@ -204,7 +204,13 @@ import Testing
         "survive: zone", with: "survive: node"), faults: [("num_replicas: 5", "num_replicas: 1")]),
     Twins(
       "two transactions append to one journal", journal,
-      faults: [("type: log", "type: register")]),
+      faults: [
+        ("type: log", "type: register"),
+        (
+          "writes: {entry: {update: insert, guard: unique-index}}",
+          "reads: [entry], writes: {entry: {update: overwrite}}, guard: row-lock"
+        ),
+      ]),
     Twins(
       "overlapping polls claim different rows",
       """

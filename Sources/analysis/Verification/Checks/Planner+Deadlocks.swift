@@ -22,10 +22,7 @@ extension Planner {
   /// once, as part of the later operation's check.
   func deadlockGroups(operation: Int) -> [Group] {
     plans[operation].lockOrders.flatMap { order -> [Group] in
-      // Each append to a log is a row of its own, for which no other operation waits.
-      guard ![order.held, order.wanted].contains(where: { design.item(of: $0).type == .log }) else {
-        return []
-      }
+      if isAppendOnly(order.held) || isAppendOnly(order.wanted) { return [] }
       let opposite = LockOrder(held: order.wanted, wanted: order.held)
       let rivals = (lockOrders[opposite] ?? []) + (lockOrders[order] ?? []).prefix(1)
       let pairs = rivals.filter { $0 < operation }.map { rival in
@@ -35,6 +32,17 @@ extension Planner {
       }
       return lockOrders[opposite] == nil ? pairs + triangles(closedBy: operation, in: order) : pairs
     }
+  }
+
+  /// Whether the cell is a log whose rows are only inserted and never read under a lock, so that no
+  /// two operations wait for the same row.
+  private func isAppendOnly(_ cell: Int) -> Bool {
+    design.item(of: cell).type == .log
+      && plans.allSatisfy { plan in
+        plan.actions.allSatisfy {
+          $0.instruction.opcode != .lockRows || !$0.rows.contains(cell) || $0.keys.contains(cell)
+        }
+      }
   }
 
   /// Returns the three-way deadlocks in which two operations listed earlier complete a cycle with

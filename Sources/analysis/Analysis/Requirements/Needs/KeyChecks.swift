@@ -131,7 +131,10 @@ struct KeyChecks {
       value.maxRunTime.flatMap {
         capacity(
           path + ["max_run_time"], duration($0.value), .runTime, of: service.operations,
-          otherwise: isNew ? service.operations.first.map { .omitted("duration", of: $0) } : nil)
+          otherwise: isNew
+            ? service.operations.first { $0.value.duration == nil }.map {
+              .omitted("duration", of: $0)
+            } : nil)
       },
     ]
   }
