@@ -286,7 +286,8 @@ extension Worksheet {
       " (\(code($0)))"
     }
     // The advice is a round number that takes at most half of the deadline.
-    let advised = [1, 10, 100, 1000].flatMap { [$0, 2 * $0, 5 * $0] }.last { $0 <= fitting / 2 }
+    let roundSizes: [Double] = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000, 5000]
+    let advised = roundSizes.last { $0 <= fitting / 2 }
     let smaller = "reduce the batch to \(counted(advised ?? 1, "message"))\(setting ?? "")"
     var fix = sentence([smaller, extending(limit, of: store, to: demand.low)])
     var keys = ["batch"]

@@ -199,9 +199,10 @@ extension DraftReader {
 
   private func keys(of layout: DraftLayout) -> (keys: YAMLValue, unused: [DraftLayout.Part]) {
     let leader = layout.parts.first { $0.name == "leader" }?.value.text
-    let ordered =
-      leader.flatMap { regions.contains($0) ? unique([$0] + regions) : nil }
-      ?? places.primary.flatMap { regions.first == $0.name ? nil : unique([$0.name] + regions) }
+    let first: String? =
+      leader.flatMap { regions.contains($0) ? $0 : nil }
+      ?? places.primary.flatMap { regions.first == $0.name ? nil : $0.name }
+    let ordered = first.map { unique([$0] + regions) }
     return counting(layout).keys(regionCount: regions.count, from: ordered)
   }
 

@@ -150,7 +150,7 @@ extension DraftReader {
       let key = child.keys[child.keys.count - 1]
       let ends = regions.filter(key.hasPrefix).lazy.compactMap { first in
         self.regions.first { last in
-          ["-", "_", "-to-", "_to_"].contains { key == first + $0 + last }
+          ["-", "_", "-to-", "_to_"].contains { key == "\(first)\($0)\(last)" }
         }.map { [first, $0] }
       }.first
       return ends.flatMap { ends in

@@ -52,8 +52,8 @@ package struct BenchmarkTable: Sendable, Hashable {
     let all = [columns.map(\.title)] + rows
     var widths = shown.map { column in Self.width(of: all.map { $0[column] }) }
     // A cell that starts with a digit is a figure, and stays on one line.
-    let least = shown.map { column in
-      let parts = rows.map { $0[column] }.flatMap { cell in
+    let least = shown.map { column -> Int in
+      let parts = rows.map { $0[column] }.flatMap { cell -> [String] in
         columns[column].isNumber || cell.first?.isNumber == true
           ? [cell] : cell.split(separator: " ").map(String.init)
       }

@@ -173,11 +173,12 @@ package struct Verdict: Sendable {
 extension SystemDescription {
   /// Whether no operation uses data, a service or an event.
   package var describesNothing: Bool {
-    operations.entries.map(\.value).allSatisfy {
+    let areEmpty = operations.entries.map(\.value).allSatisfy {
       $0.allReads.isEmpty && $0.allWrites.isEmpty && $0.allCalls.isEmpty && $0.publishes.isEmpty
         && $0.consumes.isEmpty && $0.steps.isEmpty && $0.holds == nil && $0.polls == nil
         && $0.service == nil
-    } && coordination.isEmpty && failureDetection.isEmpty
+    }
+    return areEmpty && coordination.isEmpty && failureDetection.isEmpty
   }
 
   package var isUnfinished: Bool { describesNothing || !openQuestions.isEmpty }

@@ -291,8 +291,8 @@ struct AbstractDesign: Sendable {
     guard let window = services[service].keyWindow else { return false }
     let sweeps = [index] + operations[index].consumes.flatMap { pollingPublishers[$0.event] ?? [] }
     return sweeps.lazy.map { operations[$0] }.contains {
-      $0.selection != nil
-        && ($0.olderThan?.inSeconds ?? 0) + ($0.period?.inSeconds ?? 0) > window.inSeconds
+      let wait: Duration = ($0.olderThan ?? .zero) + ($0.period ?? .zero)
+      return $0.selection != nil && wait > window
     }
   }
 

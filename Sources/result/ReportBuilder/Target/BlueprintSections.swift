@@ -114,17 +114,16 @@ struct BlueprintSections {
       built.allSatisfy(\.instance.blueprint.isBuiltIn)
       ? "Each promise is an invariant that held for the blueprint's examples on PostgreSQL, under races, crashes, timeouts and stalls. \(command) repeats that with your answers."
       : "Each promise is an invariant that \(command) tests on PostgreSQL. This report has not run it."
-    let ports =
-      unique(built.filter { $0.fit == .portable }.map(\.product)).map {
-        "**The SQL is untested on \(MarkdownText.inline($0)).** Port the partial indexes, `ON CONFLICT`, `SKIP LOCKED` and the functions, check that its row locks and isolation level behave as READ COMMITTED does, and retry aborted transactions."
-      }
-      + unique(built.filter { $0.fit == .sharded }.map(\.store)).map {
-        "**The SQL is untested on several shards.** In \(MarkdownText.code($0)), keep all rows of each transaction on one shard, and run the jobs on each."
-      }
+    let ported: [String] = unique(built.filter { $0.fit == .portable }.map(\.product)).map {
+      "**The SQL is untested on \(MarkdownText.inline($0)).** Port the partial indexes, `ON CONFLICT`, `SKIP LOCKED` and the functions, check that its row locks and isolation level behave as READ COMMITTED does, and retry aborted transactions."
+    }
+    let sharded: [String] = unique(built.filter { $0.fit == .sharded }.map(\.store)).map {
+      "**The SQL is untested on several shards.** In \(MarkdownText.code($0)), keep all rows of each transaction on one shard, and run the jobs on each."
+    }
     return
       ([
         "**Evidence.** \(tested) The tests do not cover a failover that loses commits, the load, or your own code."
-      ] + ports)
+      ] + ported + sharded)
       .joined(separator: " ")
   }
 

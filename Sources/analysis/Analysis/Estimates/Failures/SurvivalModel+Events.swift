@@ -107,16 +107,16 @@ extension SurvivalModel {
     let byPlace = Dictionary(grouping: members.indices) { members[$0].place }
     let byRegion = Dictionary(grouping: members.indices) { members[$0].place.region }
     let places = places.filter { !devices.contains($0.region) }
-    return places.filter { $0.zone != nil }.map {
+    let zones = places.filter { $0.zone != nil }.map {
       Event(
         loss: FailureCase(kind: .zone, name: $0.description), down: byPlace[$0] ?? [], places: [$0])
     }
-      + unique(places.map(\.region)).map {
-        Event(
-          loss: FailureCase(kind: .region, name: $0), down: byRegion[$0] ?? [],
-          places: [Place(region: $0)]
-        )
-      }
+    let regions = unique(places.map(\.region)).map {
+      Event(
+        loss: FailureCase(kind: .region, name: $0), down: byRegion[$0] ?? [],
+        places: [Place(region: $0)])
+    }
+    return zones + regions
   }
 
   private func linkEvents(_ alike: FailureDomainClasses) -> [Event] {

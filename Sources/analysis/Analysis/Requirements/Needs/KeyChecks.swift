@@ -264,7 +264,8 @@ struct KeyChecks {
   )
     -> KeyResult?
   {
-    let own = unique(nodes).flatMap { budgets[ObjectIdentifier($0)] ?? [] }.filter {
+    let ofNodes = unique(nodes).flatMap { budgets[ObjectIdentifier($0)] ?? [] }
+    let own = ofNodes.filter {
       $0.kind == kind && $0.bound != .expiry && (kind != .runTime || $0.bound == .platform)
     }
     let all = own.filter { $0.status != .question }

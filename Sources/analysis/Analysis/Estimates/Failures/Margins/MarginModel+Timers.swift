@@ -52,7 +52,7 @@ extension MarginModel {
       addSkew(of: timer, name, isFenced: isFenced, to: &found)
     }
     let users =
-      lock.protectedStores.flatMap { $0.readers + $0.writers + $0.messaging }
+      Self.users(of: lock.protectedStores)
       + lock.protectedServices.flatMap(\.operations)
     let (adjusted, advice) = fix(timer, found, users: users, isCounted: false) { timer in
       let deadline = timer.deadline.map { ", with a renewal deadline of \(time($0.roundedUp))" }
@@ -89,7 +89,7 @@ extension MarginModel {
       for service in detector.services { addEviction(of: service, timer, name, to: &found) }
     }
     let users =
-      detector.stores.flatMap { $0.readers + $0.writers + $0.messaging }
+      Self.users(of: detector.stores)
       + detector.services.flatMap(\.operations)
     let isCounted = detector.value.timeout?.value != timer.limit
     let (adjusted, advice) = fix(timer, found, users: users, isCounted: isCounted) { timer in
@@ -235,5 +235,9 @@ extension MarginModel {
       "No timer values tolerate \(silence) of silence and also meet the RTO of \(time(recovery)). "
         + "Shorten the pauses and failovers, or relax the RTO."
     )
+  }
+
+  private static func users(of stores: [StoreNode]) -> [OperationNode] {
+    stores.flatMap { [$0.readers, $0.writers, $0.messaging].joined() }
   }
 }
