@@ -48,12 +48,9 @@ let modules: [Target] = [
     library("CPCRE2", pkgConfig: "libpcre2-8", apt: ["libpcre2-dev"], brew: "pcre2"),
     library("CLibMD", pkgConfig: "libmd", apt: ["libmd-dev"], brew: "libmd"),
     .systemLibrary(name: "CMalloc"),
-    .systemLibrary(name: "CProcess"),
-    module("Postgres", ["CProcess"]),
     module("TextFormatting"),
     module("Diagnostics", ["TextFormatting"]),
     module("Parallel"),
-    module("Grouping"),
     module("YAMLDocument", ["CLibYAML", "Diagnostics", "TextFormatting"]),
     module("JSONDocument", ["Diagnostics"]),
     module(
@@ -77,10 +74,9 @@ let modules: [Target] = [
     module("Knowledge", ["Consistency", "Expressions", "SystemModel", algorithms]),
     executable("embed-files", ["YAMLDocument"]),
     .target(name: "EmbeddedFiles", swiftSettings: common, plugins: [.plugin(name: "EmbedFiles")]),
-    module("ProtocolModel", ["Postgres", "SystemModel"]),
     module("Blueprints", ["Expressions", "Markup", "SystemModel", mustache]),
+    module("SystemGraph", ["Knowledge", "Quantities", "SystemModel"]),
     module("Deployments", ["Knowledge", "SystemModel"]),
-    module("SystemGraph", ["Grouping", "Knowledge", "Quantities", "SystemModel"]),
     module("Drafts", ["SystemGraph"])),
   folder(
     "Sources/analysis",
@@ -88,7 +84,6 @@ let modules: [Target] = [
     module("Budgets", ["SystemGraph"]),
     module("Verification", ["ModelChecking", "SystemGraph"]),
     module("Analysis", ["Blueprints", "Budgets", "FactDefinitions", "Verification"]),
-    module("ProtocolTesting", ["ProtocolModel", "Quantities"]),
     module("Checklist", ["Analysis"]),
     module("Evidence", ["Analysis", "Benchmarks"])),
   folder(
@@ -98,18 +93,23 @@ let modules: [Target] = [
     module("StoreSchemas", ["Design"])),
   folder(
     "Sources/result",
-    module("ReportModel", ["Grouping", "Knowledge", "Markup", "ModelChecking"]),
+    module("ReportModel", ["Knowledge", "Markup", "ModelChecking"]),
     module("ReportBuilder", ["Deployments", "Evidence", "ReportModel", "StoreSchemas"])),
   folder(
     "Sources/output",
-    module("CIFormats", ["ReportModel", algorithms]),
-    module("JSONReports", ["ReportModel"]),
+    module("DataFormats", ["ReportModel", algorithms]),
     module("MarkdownReports", ["Deployments", "ReportModel"]),
     module("ReportDiff", ["ReportModel"]),
     module("DesignReview", ["MarkdownReports"]),
     module("HTMLPages", ["DesignReview"]),
     module("CommandReports", ["Checklist", "DesignReview", "ReportBuilder", "ReportDiff"]),
-    module("HandbookPages", ["HTMLPages", "ReportBuilder"]),
+    module("HandbookPages", ["HTMLPages", "ReportBuilder"])),
+  folder(
+    "Sources/protocols",
+    .systemLibrary(name: "CProcess"),
+    module("Postgres", ["CProcess"]),
+    module("ProtocolModel", ["Postgres", "SystemModel"]),
+    module("ProtocolTesting", ["ProtocolModel", "Quantities"]),
     module("ProtocolReports", ["Markup", "ProtocolTesting"])),
   folder(
     "Sources/interfaces",
@@ -117,7 +117,7 @@ let modules: [Target] = [
     module(
       "DSDesignKit",
       [
-        "CIFormats", "CommandReports", "Drafts", "EmbeddedFiles", "HandbookPages", "JSONReports",
+        "CommandReports", "DataFormats", "Drafts", "EmbeddedFiles", "HandbookPages",
         "ProtocolReports", "SystemIO",
       ]),
     module("Calculators", ["Analysis", "EmbeddedFiles", "SystemIO", argumentParser]),
@@ -150,14 +150,12 @@ let testTargets: [Target] = [
     tests("Benchmarks")),
   folder(
     "Tests/model", tests("SystemModel", ["SchemaChecking"]), tests("Knowledge"),
-    tests("Deployments"),
-    tests("ProtocolModel")),
+    tests("Deployments")),
   folder(
     "Tests/analysis",
     tests("Analysis", ["ReportBuilder"]),
     tests("Checklist"),
     tests("Verification", ["Analysis"]),
-    tests("ProtocolTesting", ["ProtocolReports", "SystemIO"]),
     tests("Evidence", ["SimulationHarness"])),
   folder(
     "Tests/design",
@@ -168,7 +166,10 @@ let testTargets: [Target] = [
     "Tests/output",
     tests(
       "Reporting", of: "ReportBuilder",
-      ["CIFormats", "CommandReports", "HandbookPages", "JSONReports"])),
+      ["CommandReports", "DataFormats", "HandbookPages"])),
+  folder(
+    "Tests/protocols", tests("ProtocolModel"),
+    tests("ProtocolTesting", ["ProtocolReports", "SystemIO"])),
   folder(
     "Tests/interfaces",
     executable("fuzz", ["DSDesignKit"], in: "Fuzz"),

@@ -6,9 +6,9 @@ cd "$(dirname "$0")/../.."
 renderers=(Sources/result/ReportModel)
 for module in Sources/output/*; do
   # These print the state of other commands, and not a report's result.
-  case ${module##*/} in CommandReports | HandbookPages | ProtocolReports) ;; *) renderers+=("$module") ;; esac
+  case ${module##*/} in CommandReports | HandbookPages) ;; *) renderers+=("$module") ;; esac
 done
-deciding=$(basename -a Sources/analysis/* Sources/design/* SystemGraph ReportBuilder | paste -sd '|')
+deciding=$(basename -a Sources/analysis/* Sources/design/* SystemGraph ProtocolTesting ReportBuilder | paste -sd '|')
 if grep -rnE "^(@?[a-z_]+ )*import ([a-z]+ )?($deciding)\b" "${renderers[@]}"; then
   echo "check-renderers: these modules may see only the finished result in ReportModel" >&2
   exit 1

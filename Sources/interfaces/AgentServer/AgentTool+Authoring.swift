@@ -1,5 +1,5 @@
 import DSDesignKit
-import Grouping
+import TextFormatting
 import JSONDocument
 import SystemModel
 

@@ -5,7 +5,7 @@ import Diagnostics
 import Evidence
 import HTMLPages
 import JSONDocument
-import JSONReports
+import DataFormats
 import MarkdownReports
 import Parallel
 import ReportBuilder

@@ -1,4 +1,4 @@
-import CIFormats
+import DataFormats
 import ReportModel
 
 extension ReportFormat {

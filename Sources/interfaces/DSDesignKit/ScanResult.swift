@@ -1,9 +1,8 @@
 import Analysis
-import CIFormats
+import DataFormats
 import Deployments
 import HTMLPages
 import JSONDocument
-import JSONReports
 import MarkdownReports
 import ReportBuilder
 import SystemIO

@@ -1,5 +1,5 @@
 import ArgumentParser
-import CIFormats
+import DataFormats
 import DSDesignKit
 import ReportBuilder
 import SystemIO

@@ -1,4 +1,4 @@
-import Grouping
+import TextFormatting
 import ReportModel
 
 /// The sign-off table. Its roles depend on the steps and the risks in the review.

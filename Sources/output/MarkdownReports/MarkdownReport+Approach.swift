@@ -1,8 +1,7 @@
-import Grouping
+import TextFormatting
 import Knowledge
 import Markup
 import ReportModel
-import TextFormatting
 
 /// Recommended Approach: the decisions, and how the operations work.
 extension MarkdownReport {

@@ -1,4 +1,4 @@
-import Grouping
+import TextFormatting
 import Markup
 import ReportModel
 

@@ -1,7 +1,6 @@
-import Grouping
+import TextFormatting
 import Markup
 import ReportModel
-import TextFormatting
 
 /// Trade-offs and Considerations: what each recommendation gives up, its evidence, and the failures.
 extension MarkdownReport {

@@ -1,9 +1,8 @@
 import Analysis
-import Grouping
+import TextFormatting
 import Markup
 import ReportModel
 import SystemGraph
-import TextFormatting
 
 /// Each requirement with its result and reason.
 struct RequirementTable {

@@ -2,7 +2,7 @@ import DSDesignKit
 import Design
 import Foundation
 import JSONDocument
-import JSONReports
+import DataFormats
 import Parallel
 import ReportBuilder
 import TestScale

@@ -1,7 +1,7 @@
 import DSDesignKit
 import Foundation
 import JSONDocument
-import JSONReports
+import DataFormats
 import ReportBuilder
 import TestScale
 import Testing

@@ -1,7 +1,7 @@
 import Analysis
 import Diagnostics
 import EmbeddedFiles
-import JSONReports
+import DataFormats
 import Knowledge
 import ReportBuilder
 import SystemModel

@@ -3,7 +3,7 @@ import Diagnostics
 import Expressions
 import Knowledge
 import ReportBuilder
-import CIFormats
+import DataFormats
 
 extension FuzzTarget {
   static let expression = FuzzTarget(name: "expression", share: 1500) { dice in

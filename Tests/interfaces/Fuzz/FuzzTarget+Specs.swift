@@ -1,5 +1,5 @@
 import Analysis
-import CIFormats
+import DataFormats
 import DSDesignKit
 import DesignReview
 import Diagnostics
@@ -7,7 +7,6 @@ import Drafts
 import Evidence
 import HTMLPages
 import JSONDocument
-import JSONReports
 import Knowledge
 import MarkdownReports
 import Markup

@@ -7,7 +7,7 @@ import ReportModel
 import SystemModel
 import Testing
 
-@testable import CIFormats
+@testable import DataFormats
 @testable import Markup
 @testable import ReportBuilder
 

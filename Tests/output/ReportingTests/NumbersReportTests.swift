@@ -1,5 +1,5 @@
 import JSONDocument
-import JSONReports
+import DataFormats
 import Testing
 
 @testable import ReportBuilder

@@ -1,7 +1,7 @@
 import Analysis
 import Diagnostics
 import JSONDocument
-import JSONReports
+import DataFormats
 import ReportModel
 import Testing
 

@@ -1,5 +1,5 @@
 import Analysis
-import JSONReports
+import DataFormats
 import Knowledge
 import ReportModel
 import Testing

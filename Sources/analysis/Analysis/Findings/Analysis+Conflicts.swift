@@ -1,4 +1,4 @@
-import Grouping
+import TextFormatting
 import Knowledge
 
 extension Analysis {

@@ -1,6 +1,6 @@
 import Analysis
 import ArgumentParser
-import CIFormats
+import DataFormats
 import DSDesignKit
 import Diagnostics
 import Knowledge

@@ -1,4 +1,4 @@
-import Grouping
+import TextFormatting
 import SystemModel
 
 /// The placement of an item's replicas in a store that has more nodes than replicas per item.

@@ -1,8 +1,7 @@
-import Grouping
+import TextFormatting
 import Knowledge
 import Markup
 import ReportModel
-import TextFormatting
 
 /// Reconciles a report's decisions with a folder of decision records, one file per decision. A
 /// review of alternatives adds one record, for the choice between them. A review of one spec adds a

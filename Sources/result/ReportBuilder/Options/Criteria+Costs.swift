@@ -1,11 +1,10 @@
 import Analysis
 import Budgets
 import Design
-import Grouping
+import TextFormatting
 import Markup
 import SystemGraph
 import SystemModel
-import TextFormatting
 
 /// The load on each component, what the team must operate, and the price.
 extension Criteria {

@@ -1,10 +1,9 @@
 import Analysis
 import Design
-import Grouping
+import TextFormatting
 import Markup
 import SystemGraph
 import SystemModel
-import TextFormatting
 
 /// The criteria for fault isolation, and for node, zone, region and link failures.
 extension Criteria {

@@ -1,13 +1,12 @@
 import Analysis
 import Consistency
 import Design
-import Grouping
+import TextFormatting
 import Knowledge
 import Markup
 import ReportModel
 import SystemGraph
 import SystemModel
-import TextFormatting
 
 /// The criteria for requirement results, findings, read freshness and latency.
 extension Criteria {

@@ -1,10 +1,9 @@
 import Analysis
 import Evidence
-import Grouping
+import TextFormatting
 import Knowledge
 import Markup
 import SystemGraph
-import TextFormatting
 
 /// A decision that the compared designs make differently, such as how an event is published.
 struct DifferingDecision {

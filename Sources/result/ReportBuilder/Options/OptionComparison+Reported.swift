@@ -1,11 +1,10 @@
 import Analysis
 import Design
-import Grouping
+import TextFormatting
 import Markup
 import ReportModel
 import SystemGraph
 import SystemModel
-import TextFormatting
 
 extension OptionComparison {
   package var reported: ReportedOptions {
