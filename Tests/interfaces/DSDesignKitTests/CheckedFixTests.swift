@@ -98,6 +98,32 @@ struct CheckedFixTests {
     #expect(try result.before.report().contains("The work limit left some fixes of step"))
   }
 
+  @Test func `an operation with many stores or callees gets fewer analyses`() throws {
+    func analyses(stores: Int, depth: Int) throws -> Int {
+      func each(_ line: (Int) -> String) -> String { (0..<20).map(line).joined(separator: ", ") }
+      let items = (0..<stores).map { "x\($0)" }.joined(separator: ", ")
+      let operations = each {
+        let call = $0 < depth ? ", calls: s\($0 + 1)" : ""
+        return "o\($0): {service: s\($0), reads: [\($0 == 0 ? items : "x0")]\(call)}"
+      }
+      let text = """
+        dsdesign: 1
+        system: Wide
+        services: {\(each { "s\($0): {}" })}
+        stores: {\(each { "d\($0): {product: postgresql}" })}
+        data: {\(each { "x\($0): {store: d\($0)}" })}
+        operations: {\(operations)}
+
+        """.padding(toLength: 4000, withPad: "\n", startingAt: 0)
+      let analysis = try Session().analyze([SourceFile(name: "spec", text: text)]).analysis
+      return WorkBudget(.fixes, of: analysis, atLeast: 0).analyses
+    }
+    let plain = try analyses(stores: 1, depth: 0)
+    #expect(try analyses(stores: 16, depth: 16) == plain)
+    #expect(try analyses(stores: 20, depth: 0) < plain / 2)
+    #expect(try analyses(stores: 1, depth: 19) < plain)
+  }
+
   @Test(arguments: BuiltIn.starters.map(\.name).filter { runsFullTests || $0 == "social-feed" })
   func `a fix has the same result in a batch and alone`(name: String) throws {
     let text = try #require(BuiltIn.starters.first { $0.name == name }).text

@@ -1,3 +1,5 @@
+import SystemGraph
+
 /// How many more edited specs a search may analyze. A larger spec gets fewer.
 ///
 /// Each search has its own budget. With a shared one, the plan would depend on the order in which
@@ -9,7 +11,10 @@ package struct WorkBudget: Sendable {
     case design(limit: Int)
   }
 
-  private static let manyStores = 16
+  /// Above this many stores or callees, an operation costs more than its share of the text.
+  private static let manyParts = 16
+  /// The cost of a pair of stores or of a callee, in bytes of a spec that take as long to analyze.
+  private static let partCost = 12
 
   package var analyses: Int
   /// The number of states that the model checker may still explore in the remaining analyses.
@@ -26,11 +31,18 @@ package struct WorkBudget: Sendable {
       case .plan: (120_000, max(minimum, rounds), 600_000)
       case .design(let limit): (300_000, limit, 0)
       }
-    // The time of an analysis also grows with the pairs of stores in one operation.
-    let pairs = analysis.facts.graph.operations.map(\.stores.count).filter { $0 > Self.manyStores }
-      .map { $0 * $0 }
-    let size = pairs.reduce(analysis.facts.file.bytes.count, +)
+    let parts = analysis.facts.graph.operations.map(Self.costlyParts).reduce(0, +)
+    let size = analysis.facts.file.bytes.count + Self.partCost * parts
     analyses = min(most, max(minimum, bytes / max(size, 1)))
     self.states = states
+  }
+
+  /// An analysis visits each pair of an operation's stores, and each of its indirect callees.
+  private static func costlyParts(of operation: OperationNode) -> Int {
+    let stores = operation.stores.count
+    let callees = reach(from: operation, limit: 8 * manyParts) {
+      $0.plan.calls.flatMap(\.handlers.identified)
+    }.count
+    return (stores > manyParts ? stores * stores : 0) + (callees > manyParts ? callees : 0)
   }
 }
