@@ -12,7 +12,6 @@ package enum Repository {
   /// The root is the nearest ancestor directory that contains `.git` or is a CI job's workspace.
   package static func path(of file: String) -> String {
     guard file != "-", file != "<stdin>" else { return "<stdin>" }
-    // Resolve only the directory: the file itself may be a symbolic link tracked in the repository.
     let slash = file.lastIndex(of: "/")
     let name = slash.map { file[file.index(after: $0)...] } ?? file[...]
     guard let folder = resolved(slash.map { String(file[...$0]) } ?? ".") else { return file }
@@ -23,7 +22,10 @@ package enum Repository {
     for depth in (0...parts.count).reversed() {
       let root = "/" + parts[..<depth].joined(separator: "/")
       if workspaces.contains(root) || access(root + "/.git", F_OK) == 0 {
-        return (Array(parts[depth...]) + [name]).joined(separator: "/")
+        // A code host cannot show a line of a symbolic link, so name its target if that is inside.
+        let target = resolved(file)?.split(separator: "/") ?? []
+        let isInside = target.count > depth && target.starts(with: parts[..<depth])
+        return (isInside ? target : parts + [name])[depth...].joined(separator: "/")
       }
     }
     return file

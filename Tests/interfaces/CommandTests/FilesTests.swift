@@ -28,6 +28,19 @@ import Testing
     #expect(try text(target).contains("\ndsdesign: 1"))
   }
 
+  @Test(arguments: [("real.yaml", "real.yaml"), ("../outside.yaml", "link.yaml")])
+  func `SARIF names the target of a link inside the repository`(target: String, uri: String) throws
+  {
+    let root = folder.url.appending(path: "repository")
+    try manager.createDirectory(at: root.appending(path: ".git"), withIntermediateDirectories: true)
+    let link = root.appending(path: "link.yaml").path
+    try manager.createSymbolicLink(atPath: link, withDestinationPath: target)
+    #expect(try Tool.run("init", "order-platform", "-o", link).code == 0)
+    let sarif = try Tool.run("analyze", link, "--format", "sarif", "--evidence", "none").output
+    let named = ["real.yaml", "link.yaml", "outside.yaml"].filter { sarif.contains("\($0)\"") }
+    #expect(named == [uri])
+  }
+
   @Test func `the file mode is preserved, and a read-only file is rejected`() throws {
     let path = try folder.file("a.yaml", "old")
     try manager.setAttributes([.posixPermissions: 0o444], ofItemAtPath: path)
