@@ -82,7 +82,7 @@ extension AgentTool {
       Shows how a change to the spec affects guarantees, findings and estimates. Use it \
       to check whether a fix resolves a finding, what it costs, and which other findings it \
       exposes. It also shows how the designs differ in failures, load, operating work and price, and \
-      names the better one or the trade-off. A spec with only requirements stands for its proposal, so you \
+      names the better one or the trade-off. A spec with only requirements stands for its target, so you \
       can rank your own design against it.
       """,
     parameters: [

@@ -7,7 +7,7 @@ extension AgentTool {
     name: "design",
     purpose: """
       Completes a spec that has requirements but no stores, or applies the checked fixes to an \
-      existing one. Returns the target spec, the reason for each choice, the rejected designs, the \
+      existing one. Returns the target spec, the reason for each choice, the \
       relaxed requirements and the findings that stay open. Given `with` or `without`, it also \
       compares the result with the unconstrained design, which answers "why not this product?".
       """,

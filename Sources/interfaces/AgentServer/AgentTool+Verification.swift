@@ -41,8 +41,8 @@ extension AgentTool {
     }
     return ToolResult(
       guide:
-        "A check holds only within its bound, and only if the code matches the spec. A presumed "
-        + "violation assumes that an unspecified protection is missing; look for it in the code.",
+        "A check holds only within its bound, and only if the code matches the spec. A violation "
+        + "with the basis `presumed` is one to verify: it assumes that an unspecified protection is missing; look for it in the code.",
       data: [
         "summary": .string(Coverage(report).totals), "warnings": .string(warnings.text),
         "violations": .array(violations), "checks": .texts(checks),

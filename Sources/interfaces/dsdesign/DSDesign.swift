@@ -13,7 +13,7 @@ struct DSDesign: ParsableCommand {
     abstract: "Designs and reviews distributed systems.",
     discussion: """
       'dsdesign analyze SPEC' checks each requirement of a YAML spec, and reports how the design can \
-      fail and how to fix it. If the spec has no stores, it proposes a design. 'dsdesign init' writes \
+      fail and how to fix it. If the spec has no stores, it advises on the design. 'dsdesign init' writes \
       a first spec.
 
       Exit codes: 0 clean · 1 findings at or above --fail-on, or a check failed · 2 could not run.

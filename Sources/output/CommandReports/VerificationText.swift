@@ -49,7 +49,7 @@ package struct VerificationText {
     let faults = violation.faults == 0 ? "no faults" : Phrasing.count(violation.faults, "fault")
     var lines = [
       "\(violation.title): \(cause.checks[0]) "
-        + "(\(violation.basis.rawValue), \(faults))"
+        + "(\(Self.label(of: violation.basis)), \(faults))"
     ]
     lines += wrapped(explanation.message) + [""]
     lines += SequenceDiagram(explanation.trace).text.map { "    " + $0 } + [""]
@@ -73,7 +73,7 @@ package struct VerificationText {
       + report.checks.map { check in
         [
           check.property.rawValue, check.subject,
-          check.result.rawValue + (check.violation.map { " (\($0.basis.rawValue))" } ?? ""),
+          check.result.rawValue + (check.violation.map { " (\(Self.label(of: $0.basis)))" } ?? ""),
           ValueText.grouped(Int64(check.states)), check.bound.text,
         ]
       }
@@ -91,5 +91,9 @@ package struct VerificationText {
     text.split(separator: " ").wrapped(
       to: width, first: first, rest: String(repeating: " ", count: first.count), measure: Text.width
     )
+  }
+
+  private static func label(of basis: PropertyViolation.Basis) -> String {
+    basis == .presumed ? "to verify" : "stated"
   }
 }

@@ -1,5 +1,6 @@
 @testable import Analysis
 import DSDesignKit
+import Foundation
 import JSONDocument
 import ReportBuilder
 import TestScale

@@ -14,7 +14,7 @@ struct Diff: ParsableCommand {
     abstract: "Compares two designs: guarantees, findings, numbers and cost.",
     discussion: """
       Each design is a spec (a file or a directory) or a JSON report from 'analyze'. A spec that has \
-      only requirements stands for its proposal. Two specs are also shown side by side, with their \
+      only requirements stands for its target. Two specs are also shown side by side, with their \
       differences in requirements, failures, load, operating work and price, and with the better \
       one or the trade-off. That comparison does not change the exit code. The Markdown \
       output is intended for a pull request comment. A guarantee is weaker if the new design is \

@@ -13,7 +13,8 @@ struct MCPCommand: ParsableCommand {
       The server's tools document the spec format, validate and analyze a spec, design a system \
       and its SQL, scan deployment files, compare two specs, \
       show a product's guarantees, run calculations and simulations, and check a history. They \
-      read files only under the directory that the server was started in, and never write files.
+      read files only under the directory that the server was started in. They write no files, \
+      except that 'test' starts PostgreSQL in a temporary directory.
 
       Example: dsdesign mcp --skill > .claude/skills/dsdesign/SKILL.md
       """)

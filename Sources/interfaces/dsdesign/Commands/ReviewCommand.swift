@@ -21,7 +21,7 @@ struct ReviewCommand: ParsableCommand {
       Prepares the report of 'analyze' for a meeting, in Markdown or HTML. It opens with the \
       decision, its conditions, the requirements and the accepted risks. It adds the target \
       topology, alternatives, rollbacks, the checklist's gaps and a sign-off. \
-      A spec without an architecture gets a review of its proposal. With further specs, the \
+      A spec without stores gets a review of its advice. With further specs, the \
       review first compares them as options, and takes the first as the author's choice. \
       --adr-dir also maintains an architecture decision record (ADR) for that choice, or else \
       for each choice that is hard to reverse. See \

@@ -103,7 +103,7 @@ package struct StarterSpec {
     let names = English.list(uses.map { "`\($0.blueprint.name)`" })
     var lines = Self.comment(
       "A new system with \(names). Replace the example values, and uncomment the lines that apply. "
-        + "`dsdesign analyze` then proposes a design, and `dsdesign test` runs its protocol.",
+        + "`dsdesign analyze` then prints the design, and `dsdesign test` runs its protocol.",
       indent: 0)
     lines.append("dsdesign: 1")
     for (index, question) in common.enumerated() {
@@ -177,7 +177,7 @@ package struct StarterSpec {
     guard !values.isEmpty else { return [] }
     return [""]
       + Self.comment(
-        "A proposal lists each of these example values as an assumption, until you change it above or delete it here.",
+        "The report lists each of these example values as an assumption, until you change it above or delete it here.",
         indent: 0) + ["unconfirmed:"]
       + values.map { "  \(YAMLText.scalar($0.joined(separator: "."))): \(YAMLText.scalar($1))" }
   }

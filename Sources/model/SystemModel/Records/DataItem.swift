@@ -54,7 +54,7 @@ package struct DataItem: Record {
       ])
     Field(
       "owner", \.service,
-      "Service that owns the data. A proposal gives each owner its own store, which other services reach by calling it.",
+      "Service that owns the data. `dsdesign design` gives each owner its own store, which other services reach by calling it.",
       affects: [])
     Field(
       "class", \.dataClass,

@@ -34,7 +34,7 @@ package struct Store: Record {
   package static let schema = RecordSchema<Store>("a store", main: "product") {
     Field(
       "product", \.product,
-      "Product name from the catalog; a kind of store: `sql`, `key-value`, `cache`, `queue` or `object-store`; or `custom`.",
+      "Product name from the catalog; a kind of store: `sql`, `key-value`, `column-store`, `cache`, `queue` or `object-store`; or `custom`.",
       affects: [
         .consistency, .staleness, .ordering, .atomicity, .survive, .latency, .availability,
         .deadline, .exactlyOnce, .onPartition, .dataLoss, .recoveryTime, .session, .byzantine,

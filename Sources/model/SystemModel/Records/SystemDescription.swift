@@ -84,7 +84,7 @@ package struct SystemDescription: Record {
       "Accepted findings; they are still reported, but no longer fail the run.", affects: [])
     Field(
       "unconfirmed", \.unconfirmed,
-      "Example or assumed values from `dsdesign init` or `design`, by path; a proposal lists those that the spec still has.",
+      "Example or assumed values from `dsdesign init` or `design`, by path; a report lists those that the spec still has.",
       affects: [])
     Field(
       "questions", \.questions,
