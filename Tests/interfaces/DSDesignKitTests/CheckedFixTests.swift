@@ -1,5 +1,6 @@
 @testable import Analysis
-import DSDesignKit
+@testable import DSDesignKit
+import Design
 import Foundation
 import JSONDocument
 import ReportBuilder
@@ -97,6 +98,19 @@ struct CheckedFixTests {
     #expect(steps.allSatisfy { $0.patch == nil })
     #expect(steps.contains { $0.step.markdown().contains("dsdesign fix --diff \(Self.rule)") })
     #expect(try result.before.report().contains("The work limit left some fixes of step"))
+  }
+
+  @Test func `a plan beyond the work limit analyzes no suggested value`() throws {
+    func choices(commentLines: Int) throws -> Int {
+      let comment = "#" + String(repeating: "-", count: 999) + "\n"
+      let text = try #require(BuiltIn.starters.first { $0.name == "order-platform" }).text
+      let file = SourceFile(
+        name: "spec", text: text + String(repeating: comment, count: commentLines))
+      let result = try Session().analyze([file])
+      return result.presented.projection.patches.count(where: \.isChoice)
+    }
+    #expect(try choices(commentLines: 0) > 0)
+    #expect(try choices(commentLines: 800) == 0)
   }
 
   @Test func `an operation with many stores or callees gets fewer analyses`() throws {

@@ -42,6 +42,11 @@ package struct FixChecker: Sendable {
     budget(minimumAnalyses: minimumAnalyses) > Self.analysisCost
   }
 
+  /// Whether the work limit allows that many fixes to be applied, and the result to be analyzed.
+  func canCheck(together count: Int) -> Bool {
+    budget(minimumAnalyses: 0) >= Self.analysisCost + count
+  }
+
   /// Checks each finding's alternative fixes in turn, until one passes or the work limit is
   /// reached.
   ///

@@ -245,6 +245,7 @@ package struct PlanSearch {
   private mutating func failure(adding choices: [(step: Int, checked: CheckedFix)]) -> CheckedFix
     .Failure?
   {
+    guard FixChecker(plan.source).canCheck(together: choices.count) else { return .notChecked }
     var next = plan
     for (step, checked) in choices {
       next.steps[step].patches.append(.init(checked: checked, round: 0, isChoice: true))
