@@ -54,7 +54,9 @@ struct ReportArguments: ParsableArguments {
     }
     let gate = gate.completed(by: configuration)
     try gate.validate(inputs: inputs)
-    if format == nil { try EditableFiles.checkExtension(of: output, use: EditableFiles.printable) }
+    if self.format == nil {
+      try EditableFiles.checkExtension(of: output, use: EditableFiles.printable)
+    }
     if let output { try Files.checkWritable(output) }
 
     var analysis = AnalysisOptions(
@@ -71,10 +73,12 @@ struct ReportArguments: ParsableArguments {
     report.baselineName = gate.baseline
     if output == nil, Terminal.isTTY(1) { report.diagramStyle = .text }
     let implied = output.flatMap { ReportFormat(fileName: $0) }
+    let format = self.format ?? implied ?? configuration.format ?? .markdown
+    analysis.withAdvice = format != .concise
     return ReportRun(
       session: try common.session(configuration), configuration: configuration,
       analysisOptions: analysis, reportOptions: report,
-      format: format ?? implied ?? configuration.format ?? .markdown, output: output, gate: gate)
+      format: format, output: output, gate: gate)
   }
 
   private func evidenceBudget() throws(DiagnosticError) -> Duration? {

@@ -100,6 +100,18 @@ struct CheckedFixTests {
     #expect(try result.before.report().contains("The work limit left some fixes of step"))
   }
 
+  @Test(arguments: BuiltIn.starters.map(\.name))
+  func `the concise report is the same without advice`(name: String) throws {
+    let text = try #require(BuiltIn.starters.first { $0.name == name }).text
+    let reports = try [true, false].map { withAdvice in
+      var options = AnalysisOptions()
+      options.withAdvice = withAdvice
+      let result = try Session().analyze([SourceFile(name: "spec", text: text)], options: options)
+      return try result.report(.concise)
+    }
+    #expect(reports[0] == reports[1])
+  }
+
   @Test func `a plan beyond the work limit analyzes no suggested value`() throws {
     func choices(commentLines: Int) throws -> Int {
       let comment = "#" + String(repeating: "-", count: 999) + "\n"
