@@ -21,7 +21,8 @@ RELEASED := 39a962de
 SWIFT_FILES := Sources Tests Plugins $(wildcard Examples/*/Sources Examples/*/Package.swift) Package.swift
 
 export SWIFT DEBUG_FLAGS LEAN_FLAGS
-# Package.swift lists the modules that this optimizes in a debug build.
+# Package.swift lists the modules that this optimizes.
+build bench-search seeds fuzzer speed: export DSDESIGN_OPTIMIZE_HOT_MODULES = 1
 debug test test-integration golden api: export DSDESIGN_OPTIMIZE_HOT_MODULES = $(if $(DEBUG_FLAGS),1)
 
 .PHONY: bench-search demo debug build test test-integration test-module test-all test-optimized \

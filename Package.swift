@@ -224,27 +224,45 @@ if !tested.isEmpty {
   package.products = []
 }
 
-/// These dominate the run time of the tests, so debug builds optimize them too.
+/// These dominate the run time of an analysis and of the tests.
 let hotModules: Set = [
   "Diagnostics", "Parallel", "YAMLDocument", "JSONDocument", "Expressions", "Consistency",
   "Quantities", "ModelChecking", "Simulation", "SystemModel", "Knowledge", "SystemGraph",
   "FactDefinitions", "Verification", "Analysis", "Postgres", "ProtocolModel", "ProtocolTesting",
 ]
+/// Users wait for these in `bench`, `check`, `scan` and long reports, but the tests do not.
+let warmModules: Set = [
+  "TextFormatting", "Markup", "Checkers", "ReferenceAlgorithms", "Benchmarks", "Deployments",
+  "Blueprints",
+]
+/// Only these have the tight loops that repay LLVM's passes. The others gain mostly from
+/// specialized generics.
+let innerLoops: Set = [
+  "Diagnostics", "Parallel", "YAMLDocument", "JSONDocument", "Expressions", "Quantities",
+  "ModelChecking", "ReferenceAlgorithms", "Simulation", "Benchmarks", "SystemModel", "Knowledge",
+  "SystemGraph", "Verification",
+]
 
-// Optimizing a module takes five times as long as compiling it, so a debug build optimizes only where
+// Optimizing a module takes four times as long as compiling it, so the Makefile optimizes only where
 // the time is spent. This is opt-in, because it makes the hot modules hard to debug and because
 // SwiftPM can reject a dependency that sets compiler flags.
 if Context.environment["DSDESIGN_OPTIMIZE_HOT_MODULES"] == "1" {
-  // Most of the gain comes from specialized generics, which need none of LLVM's passes.
   let withoutLLVM = ["-Xfrontend", "-disable-llvm-optzns"]
   let asWhole = ["-whole-module-optimization", "-disable-batch-mode", "-num-threads", "2"]
-  for target in package.targets {
+  for target in modules {
+    func add(_ flags: [String], in configuration: BuildConfiguration) {
+      target.swiftSettings?.append(.unsafeFlags(flags, .when(configuration: configuration)))
+    }
     // Each edit of a tested module recompiles it and its dependents.
     let isEdited = ([target.name] + target.dependencies.compactMap(\.targetName))
       .contains(where: tested.contains)
     if hotModules.contains(target.name), !isEdited {
-      target.swiftSettings?.append(
-        .unsafeFlags(["-O"] + withoutLLVM + asWhole, .when(configuration: .debug)))
+      add(["-O"] + withoutLLVM + asWhole, in: .debug)
+    }
+    if !hotModules.union(warmModules).contains(target.name) {
+      add(["-Onone"], in: .release)
+    } else if !innerLoops.contains(target.name) {
+      add(withoutLLVM, in: .release)
     }
   }
 }
