@@ -41,7 +41,7 @@ struct AdviserLaws {
     func renamed(_ text: String) -> String {
       renamings.reduce(text) { $0.replacing($1.0, with: $1.1) }
     }
-    for spec in try generated.get().prefix(scaled(3_000)) {
+    for spec in try generated.get().prefix(scaled(3_000, quick: 100)) {
       let other = try Advised(renamed(spec.text))
       try #require(other.texts == spec.texts.map(renamed), "\(spec)")
       try #require(
@@ -232,7 +232,7 @@ struct AdviserLaws {
   }
 
   @Test func aKeyThatIsListedAsNotAddressedChangesNothing() throws {
-    expectLaw(on: try lawSpecs()) { spec in
+    expectLaw(on: try lawSpecs(generating: scaled(20_000, quick: 500))) { spec in
       let keys = spec.advice.unaddressedKeys
       guard !keys.isEmpty, let other = spec.omitting(keys) else { return [] }
       return Set(other.texts).symmetricDifference(spec.texts).sorted()
@@ -242,7 +242,7 @@ struct AdviserLaws {
   /// A key is used if its omission changes a text or a result of some spec, or is an error.
   @Test func everyOtherKeyIsUsed() throws {
     let descriptive = ["system.non_goals", "system.rationale", "accepted_risks", "unconfirmed"]
-    let uses = try lawSpecs().flatMap { spec in
+    let uses = try lawSpecs(generating: scaled(20_000, quick: 800)).flatMap { spec in
       let (listed, blueprints) = (spec.advice.unaddressedKeys, spec.graph.description.blueprints)
       let stated = StatedKeys.paths(in: spec.graph.description).filter { path, pattern in
         // A blueprint's entries are not in the user's file.
@@ -300,7 +300,7 @@ struct AdviserLaws {
   }
 
   @Test func noTextHasAnEmptySlot() throws {
-    for spec in try lawSpecs() {
+    for spec in try lawSpecs(generating: scaled(20_000, quick: 500)) {
       let texts = spec.texts
       // An empty list, an unknown value or an infinite limit in a slot leaves one of these.
       for gap in ["****", "unbounded", "unknown(", "error(", "``", "  ", " ,", " ."] {

@@ -33,7 +33,7 @@ struct ForkLaws {
 
   @Test(arguments: [true, false])
   func anAnswerClosesItsFork(isYes: Bool) throws {
-    expectLaw(on: try lawSpecs()) { spec in
+    expectLaw(on: try lawSpecs(generating: scaled(20_000, quick: 600))) { spec in
       try spec.advice.decisions.filter { $0.fork != nil }.compactMap { decision in
         let edits = SpecWriter.edits(answering: isYes, to: decision, of: spec.advice)
         let editor = try #require(SpecEditor(spec.file).applying(edits), "\(decision.id)")

@@ -90,7 +90,7 @@ struct SpecWriterTests {
 
   @Test(arguments: declarations)
   func aDeclaredStoreIsUsedAndNoUnusedOneIsAdded(declaration: Declaration) throws {
-    expectLaw(on: Array(try generated.get().prefix(scaled(1_000, quick: 60)))) { plain in
+    expectLaw(on: Array(try generated.get().prefix(scaled(1_000, quick: 20)))) { plain in
       var tree = plain.tree
       tree["system", "stage"] = "greenfield"
       tree["stores"] = declaration.stores

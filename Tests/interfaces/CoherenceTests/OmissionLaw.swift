@@ -41,7 +41,7 @@ struct OmissionLaw {
   private static var specs: [String] {
     let covered = Hazard.allCases.flatMap(SafeguardCoverageLaw.Case.all).enumerated()
       .filter { $0.offset.isMultiple(of: runsFullTests ? 1 : 13) }.map(\.element.spec)
-    return (0..<scaled(200, quick: 30)).map(SpecGenerator.spec) + covered
+    return (0..<scaled(200, quick: 15)).map(SpecGenerator.spec) + covered
       + SafeguardScopeTests.specs
   }
 

@@ -6,6 +6,7 @@ import HTMLPages
 import JSONDocument
 import ReportBuilder
 import SchemaChecking
+import TestScale
 import Testing
 
 @testable import DSDesignKit
@@ -14,7 +15,7 @@ import Testing
 @Suite struct StarterOutputTests {
   private static let session = Session()
 
-  @Test(arguments: BuiltIn.starters.map(\.name) + session.blueprints.names)
+  @Test(arguments: BuiltIn.starters.map(\.name) + session.blueprints.names.sampled(every: 4))
   func `no output of a starter is broken`(name: String) throws {
     let blueprint = try Self.session.blueprints.blueprint(named: name)
     let text =

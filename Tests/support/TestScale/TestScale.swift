@@ -8,3 +8,10 @@ package let runsFullTests = ProcessInfo.processInfo.environment["FULL_TESTS"] ==
 package func scaled<Count: BinaryInteger>(_ full: Count, quick: Count? = nil) -> Count {
   runsFullTests ? full : quick ?? (full + 9) / 10
 }
+
+extension Sequence {
+  /// Every element in a full run, and otherwise every `step`th one, starting with the first.
+  package func sampled(every step: Int) -> [Element] {
+    enumerated().filter { runsFullTests || $0.offset.isMultiple(of: step) }.map(\.element)
+  }
+}

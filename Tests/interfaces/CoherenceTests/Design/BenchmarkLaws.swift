@@ -34,7 +34,7 @@ struct BenchmarkLaws {
       for request in advice.decisions.compactMap(advice.benchmark) {
         let key = [request.fault.rawValue] + request.options.map(\.rawValue)
         runs[key, default: 0] += 1
-        guard runs[key]! <= scaled(30, quick: 2) else { continue }
+        guard runs[key]! <= scaled(30, quick: 1) else { continue }
         let comparison = Experiment.run(request, depth: .quick, seed: 1)
         try check(comparison, in: sample.text)
         #expect(costs(of: comparison.rows[0])[0] > costs(of: comparison.rows[1])[0], "\(request)")
