@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
-# Checks that other packages can use the library. Builds the committed HEAD twice.
+# Checks that other packages can use the library. Builds the committed HEAD.
 set -euo pipefail
+read -ra flags <<<"${DEBUG_FLAGS:-}"
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT
 git clone --quiet "file://$PWD" "$folder/dsdesign"
@@ -18,6 +19,9 @@ for finding in result.findings {
 }
 print(try result.report())
 SWIFT
+# The example has its own manifest, but shares this build.
+"${SWIFT:-swift}" package --package-path "$folder/dsdesign/Examples/ReviewSpec" describe >/dev/null
+cp -R "$folder/dsdesign/Examples/ReviewSpec/Sources/review-spec" "$folder/user/Sources"
 cat >"$folder/user/Package.swift" <<SWIFT
 // swift-tools-version:6.1
 import PackageDescription
@@ -31,6 +35,8 @@ let package = Package(
   ],
   targets: [
     .executableTarget(
+      name: "review-spec", dependencies: [.product(name: "DSDesignKit", package: "dsdesign")]),
+    .executableTarget(
       name: "user",
       dependencies: [
         .product(name: "DSDesignKit", package: "dsdesign"),
@@ -39,17 +45,16 @@ let package = Package(
   ])
 SWIFT
 
-# expect PATTERN PACKAGE EXECUTABLE [ARGUMENT...]: the executable prints a line that matches PATTERN.
+# expect PATTERN EXECUTABLE [ARGUMENT...]: the executable prints a line that matches PATTERN.
 expect() {
   local output
-  output=$("${SWIFT:-swift}" run --package-path "$2" -Xswiftc -gnone --disable-index-store "${@:3}" 2>"$folder/log") || {
+  output=$("${SWIFT:-swift}" run --package-path "$folder/user" ${flags[@]+"${flags[@]}"} "${@:2}" 2>"$folder/log") || {
     grep -v '^\[' "$folder/log" | head -40
     exit 1
   }
-  grep -q "$1" <<<"$output" || { echo "check-package: $3 did not report $1, but printed: $output"; exit 1; }
+  grep -q "$1" <<<"$output" || { echo "check-package: $2 did not report $1, but printed: $output"; exit 1; }
 }
 
-expect async-failover-loses-writes "$folder/dsdesign/Examples/ReviewSpec" review-spec \
-  "$PWD/templates/systems/order-platform.yaml"
-expect "the booking blueprint" "$folder/user" user "$PWD/knowledge/blueprints/booking/examples/clinic.yaml"
+expect async-failover-loses-writes review-spec "$PWD/templates/systems/order-platform.yaml"
+expect "the booking blueprint" user "$PWD/knowledge/blueprints/booking/examples/clinic.yaml"
 echo "check-package: other packages can use DSDesignKit"

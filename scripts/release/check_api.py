@@ -34,9 +34,10 @@ def public(node: Node) -> Node:
     return node | {"children": [public(child) for child in node["children"] if not child.get("isInternal")]}
 
 
-def dump(package: Path, flags: list[str], output: Path) -> None:
+def dump(package: Path, flags: list[str], output: Path, environment: dict[str, str] | None = None) -> None:
     """Builds the package, and writes its public API."""
-    subprocess.run([SWIFT, "build", "--package-path", package, "--target", "DSDesignKit", *flags], check=True)
+    command: list[str | Path] = [SWIFT, "build", "--package-path", package, "--target", "DSDesignKit", *flags]
+    subprocess.run(command, check=True, env=environment)
     maps = [*package.glob("Sources/*/*/module.modulemap"), *package.glob(".build/checkouts/*/Sources/**/*.modulemap")]
     options = [word for path in maps for word in ("-Xcc", f"-fmodule-map-file={path}")]
     options += [word for module in ["DSDesignKit", *EXPORTED] for word in ("-module", module)]
@@ -58,7 +59,8 @@ def main(commit: str, flags: list[str]) -> int:
         released.mkdir(parents=True, exist_ok=True)
         archive = subprocess.run(["git", "archive", commit], check=True, stdout=subprocess.PIPE).stdout
         subprocess.run(["tar", "-x", "-C", released], input=archive, check=True)
-        dump(released, flags, old)
+        # Nothing of the release runs, so none of it needs optimization.
+        dump(released, flags, old, {**os.environ, "DSDESIGN_OPTIMIZE_HOT_MODULES": ""})
     dump(Path.cwd(), flags, new)
     report = WORK / "breaks.txt"
     digest("-diagnose-sdk", "-input-paths", old, "-input-paths", new, "-o", report)
