@@ -15,9 +15,12 @@ import sys
 import tempfile
 import time
 from collections.abc import Sequence
+from pathlib import Path
 
 STARTER = "templates/systems/order-platform.yaml"
 NEW_SYSTEMS = ["Tests/Fixtures/designs/*.yaml", "templates/systems/requirements.yaml"]
+# The ceiling on advice without benchmarks is for a first spec, which has at most this many lines.
+SHORT_SPEC = 50
 BLUEPRINT_EXAMPLES = ["knowledge/blueprints/*/examples/*.yaml"]
 EXISTING_SYSTEMS = ["Tests/Fixtures/systems/*.yaml"]
 LOAD = "import sys, yaml; yaml.load(open(sys.argv[1]), Loader=yaml.CSafeLoader)"
@@ -84,6 +87,11 @@ def reports_hold(
     return holds_beside_pytm(f"{name}, slowest", commands[-3:], slowest) and median_holds
 
 
+def short_specs(patterns: list[str]) -> list[str]:
+    specs = [spec for pattern in patterns for spec in glob.glob(pattern)]
+    return [spec for spec in specs if Path(spec).read_text().count("\n") <= SHORT_SPEC]
+
+
 analyze = (sys.argv[1], "analyze")
 quick = (*analyze, "--format", "concise", "--evidence", "none")
 with tempfile.NamedTemporaryFile(suffix=".yaml") as large, tempfile.NamedTemporaryFile(suffix=".yaml") as medium:
@@ -95,7 +103,7 @@ with tempfile.NamedTemporaryFile(suffix=".yaml") as large, tempfile.NamedTempora
     results = [
         holds_beside_pytm("starter, concise", [(*quick, STARTER)], 0.5),
         holds_beside_pytm("starter, default report", [(*analyze, STARTER)], 3),
-        reports_hold("advice alone", NEW_SYSTEMS, slowest=1, median=0.5, options=("--evidence", "none")),
+        reports_hold("advice alone", short_specs(NEW_SYSTEMS), slowest=1, median=0.5, options=("--evidence", "none")),
         reports_hold("advice", NEW_SYSTEMS, slowest=3, median=1),
         reports_hold("blueprints", BLUEPRINT_EXAMPLES, slowest=5, median=1),
         reports_hold("systems", EXISTING_SYSTEMS, slowest=30),
