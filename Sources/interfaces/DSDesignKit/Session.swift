@@ -18,7 +18,7 @@ public struct Session: Sendable {
   /// As much of a spec as could be decoded, and the file that its spans refer to.
   typealias SpecReading = (spec: SystemDescription?, file: SourceFile, problems: [Diagnostic])
 
-  public static let version = "0.3.0"
+  public static let version = "0.4.0"
 
   let additions: [KnowledgeSource]
   package let blueprints: BlueprintCatalog
