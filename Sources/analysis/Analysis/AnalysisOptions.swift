@@ -18,7 +18,7 @@ public struct AnalysisOptions: Sendable {
   /// A function that drops or rewrites each finding of a scan before `rules` is applied.
   package var scanFilter: (@Sendable (Finding) -> Finding?)?
   package var depth = Depth.full
-  /// Whether the findings of a built system get their settings, layouts and options.
+  /// Whether the findings of a built system get their layouts and options.
   package var withAdvice = true
   /// Checks the design's price against the spec's `budget`. If `nil`, that result is `.notShown`.
   package var budgetCheck: BudgetCheck?

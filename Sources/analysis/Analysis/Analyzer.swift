@@ -94,7 +94,6 @@ package struct Analyzer: Sendable {
     var options = options
     // The adviser reads the options of conflicts.
     if facts.graph.isUnbuilt || facts.graph.stores.isEmpty { options.withAdvice = true }
-    let isAdvised = isFull && options.withAdvice
     var pipeline = FindingPipeline(description, facts, knowledge, options)
     let ruleQuestions = pipeline.evaluateRules()
     let verification = Verifier(knowledge: knowledge).verify(
@@ -109,8 +108,8 @@ package struct Analyzer: Sendable {
       checked = clients.qualified(checked)
     }
     let (ranked, hidden, commentWarnings) = pipeline.ranked()
-    let findings = isAdvised ? pipeline.advised(ranked, operations, conflicts) : ranked
-    let suppressed = isAdvised ? pipeline.withChoices(hidden, operations, conflicts) : hidden
+    let findings = isFull ? pipeline.advised(ranked, operations, conflicts) : ranked
+    let suppressed = isFull ? pipeline.withChoices(hidden, operations, conflicts) : hidden
 
     let results = Analysis.Results(
       description: description, facts: facts, knowledge: knowledge, options: options,

@@ -113,16 +113,13 @@ struct CheckedFixTests {
   }
 
   @Test func `a plan beyond the work limit analyzes no suggested value`() throws {
-    func choices(commentLines: Int) throws -> Int {
-      let comment = "#" + String(repeating: "-", count: 999) + "\n"
-      let text = try #require(BuiltIn.starters.first { $0.name == "order-platform" }).text
-      let file = SourceFile(
-        name: "spec", text: text + String(repeating: comment, count: commentLines))
-      let result = try Session().analyze([file])
-      return result.presented.projection.patches.count(where: \.isChoice)
+    func hasSuggestedValue(_ text: String) throws -> Bool {
+      try Session().analyze([SourceFile(name: "spec", text: text)]).presented.projection.patches
+        .contains { $0.isChoice && $0.fix.finding.resolution.edits.isEmpty }
     }
-    #expect(try choices(commentLines: 0) > 0)
-    #expect(try choices(commentLines: 800) == 0)
+    let text = try #require(try BuiltIn.starters.map(\.text).first(where: hasSuggestedValue))
+    let comment = "#" + String(repeating: "-", count: 999) + "\n"
+    #expect(try !hasSuggestedValue(text + String(repeating: comment, count: 800)))
   }
 
   @Test func `an operation with many stores or callees gets fewer analyses`() throws {

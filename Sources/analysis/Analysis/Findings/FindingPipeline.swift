@@ -127,7 +127,12 @@ struct FindingPipeline {
       regressionRules: RegressionRules(knowledge.findings, facts: facts, found: ruleFindings))
     var advice = AdviceStage(
       facts: facts, knowledge: knowledge, operations: operations, feasibilityConflicts: conflicts)
-    return advice.advised(remedies.withRemedies(findings, options: options))
+    let remedied = remedies.withRemedies(findings, options: options)
+    if options.withAdvice { return advice.advised(remedied) }
+    // A message names the default settings that its remedy changes, unless a layout replaces it.
+    return remedied.flatMap {
+      $0.remedy?.changes.contains(where: \.isDefault) == true ? advice.advised([$0]) : [$0]
+    }
   }
 
   /// Gives the suppressed conflicts their options, by which the advice for a new system recognizes them.
