@@ -230,10 +230,10 @@ let hotModules: Set = [
   "Quantities", "ModelChecking", "Simulation", "SystemModel", "Knowledge", "SystemGraph",
   "FactDefinitions", "Verification", "Analysis", "Postgres", "ProtocolModel", "ProtocolTesting",
 ]
-/// Users wait for these in `bench`, `check`, `scan` and long reports, but the tests do not.
+/// Users wait for these in `bench`, `check`, `scan` and the reports, but the tests do not.
 let warmModules: Set = [
-  "TextFormatting", "Markup", "Checkers", "ReferenceAlgorithms", "Benchmarks", "Deployments",
-  "Blueprints",
+  "TextFormatting", "Markup", "Checkers", "ReferenceAlgorithms", "Benchmarks", "Blueprints",
+  "Deployments", "Evidence", "Adviser", "Design", "ReportBuilder",
 ]
 /// Only these have the tight loops that repay LLVM's passes. The others gain mostly from
 /// specialized generics.

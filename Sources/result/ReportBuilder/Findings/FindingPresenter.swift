@@ -100,14 +100,17 @@ package final class FindingPresenter: Sendable {
     let receivers = self.receivers(of: parts.flatMap(\.fixes).flatMap(\.fix.edits))
     // An availability fix can run an operation in more locations, which can cause write conflicts.
     // The steps that handle those conflicts must therefore come first.
-    let spread = parts.flatMap(\.findings).filter {
+    let infeasible = parts.flatMap(\.findings).filter {
       $0.rule.category == "availability-infeasible"
-    }.flatMap { [$0.subject.name] + $0.subject.names(of: "writes") }
+    }
+    let spread = Set(infeasible.flatMap { [$0.subject.name] + $0.subject.names(of: "writes") })
     guard !waiting.isEmpty || !receivers.isEmpty || !spread.isEmpty else {
       return []
     }
     func mustPrecede(_ other: Finding) -> Bool {
-      let owners = [other.subject.name, other.subject.record.record("service")?.string("name")]
+      var owners: [String?] {
+        [other.subject.name, other.subject.record.record("service")?.string("name")]
+      }
       return receivers.contains(other.subject.name)
         && ["non-idempotent-retry", "check-then-act-race"].contains(other.rule.category)
         || spread.contains(other.subject.name) && handlesConflicts(other)
