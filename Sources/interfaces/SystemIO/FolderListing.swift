@@ -63,7 +63,7 @@ package struct FolderListing {
     }
     if starts.contains("-") { paths.append("<stdin>") }
     for folder in folders { list(folder, depth: 0) }
-    paths = Set(paths).sorted { $0.utf8.lexicographicallyPrecedes($1.utf8) }
+    paths = Set(paths).sorted()
   }
 
   private mutating func list(_ folder: String, depth: Int) {

@@ -1,3 +1,5 @@
+import Parallel
+
 /// A set of Kubernetes objects, indexed by folder.
 ///
 /// A repository often has one copy of each object per environment, so an object is matched only
@@ -60,7 +62,7 @@ extension Resource {
 /// The neighborhoods of a list of objects, each built on first use.
 final class Neighborhoods {
   private let all: [Resource]
-  private var built: [String: Neighborhood] = [:]
+  private let built = Memo<String, Neighborhood>()
   private var twins: [String: [Int]] = [:]
 
   init(_ all: [Resource]) {
@@ -84,9 +86,6 @@ final class Neighborhoods {
   }
 
   private func neighborhood(_ members: [Int], key: String) -> Neighborhood {
-    if let known = built[key] { return known }
-    let new = Neighborhood(members, in: all)
-    built[key] = new
-    return new
+    built.value(for: key) { Neighborhood(members, in: all) }
   }
 }

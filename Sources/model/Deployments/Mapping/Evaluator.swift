@@ -6,8 +6,8 @@ import YAMLDocument
 ///
 /// Mappings use the same expression syntax as rules, but values keep their spans. Because the files
 /// are not validated, a missing key evaluates to null and a value of the wrong type evaluates to
-/// unknown.
-final class Evaluator {
+/// unknown. Only one thread at a time may use an evaluator.
+final class Evaluator: @unchecked Sendable {
   let index: ResourceIndex
   let origin: Int
   let mapping: Mapping
@@ -44,6 +44,9 @@ final class Evaluator {
 
   /// The value of the mapping's `when`.
   var condition: Attribute { mapping.node["when"]?.scalarText.map(evaluate) ?? .of(true) }
+
+  /// Whether the resource exists for every value that the scan could not resolve.
+  var isCertain: Bool { !index.all[origin].attributes.isUnknown }
 
   var applies: Bool { condition.bool == true }
 

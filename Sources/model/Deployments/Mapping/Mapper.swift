@@ -1,4 +1,5 @@
 import Diagnostics
+import Parallel
 import YAMLDocument
 
 /// Applies mappings to resources to produce spec fragments.
@@ -37,20 +38,21 @@ struct Mapper {
         (byKind[index.all[place].kind] ?? []).filter { ($0.node["becomes"] != nil) == translating }
           .map { Evaluator($0, for: place, in: index) }
       }
-      return candidates.filter { evaluator in
-        let exists = !index.all[evaluator.origin].attributes.isUnknown
-        if !exists, !translating {
+      let conditions = Chunks.map(candidates) {
+        $0.map { $0.isCertain ? $0.condition : .of(translating) }
+      }
+      return zip(candidates, conditions.joined()).compactMap { evaluator, condition in
+        if !evaluator.isCertain, !translating {
           var item = Inventory.Skipped(index.all[evaluator.origin], in: tree, uncertain)
           item.isGap = evaluator.mapping.node["store"] != nil
           skipped.append(item)
         }
-        let condition = exists ? evaluator.condition : .of(translating)
         if condition.isUnknown, translating || evaluator.mapping.node["store"] != nil {
           open.insert(evaluator.origin)
         }
         let applies = condition.bool == true
         if applies || !evaluator.problems.isEmpty { all.append(evaluator) }
-        return applies
+        return applies ? evaluator : nil
       }
     }
 
@@ -98,20 +100,14 @@ struct Mapper {
       skipped.append(item)
     }
     index.names = names
-    let fragments = evaluators.filter { !copies.contains($0.origin) }.map { evaluator in
-      var fragment = fragment(evaluator)
-      if findsLinks, evaluator.mapping.node["store"] != nil, let store = names[evaluator.origin] {
-        fragment.links = evaluator.evaluate("linked_services").elements.compactMap(\.text).map {
-          (service: $0, store: store)
-        }
-      }
-      return fragment
+    let fragments = Chunks.map(evaluators.filter { !copies.contains($0.origin) }) {
+      $0.map { fragment($0, findsLinks: findsLinks) }
     }
     for evaluator in all { try evaluator.throwFirstProblem() }
-    return (fragments, skipped)
+    return (Array(fragments.joined()), skipped)
   }
 
-  private static func fragment(_ evaluator: Evaluator) -> Fragment {
+  private static func fragment(_ evaluator: Evaluator, findsLinks: Bool) -> Fragment {
     let (node, resource) = (evaluator.mapping.node, evaluator.index.all[evaluator.origin])
     var spec = node["spec"].map(evaluator.render) ?? .null
     for (key, section) in [("store", "stores"), ("service", "services")] {
@@ -126,6 +122,12 @@ struct Mapper {
       let note = " Prefix this chart's keys with `\(resource.valuesPath.joined(separator: ".")).`."
       fixes = fixes.mappingTexts { text, span in .of(text.has("`") ? text + note : text, at: span) }
     }
-    return Fragment(resource: resource, spec: spec, fixes: fixes.entries ?? [])
+    var fragment = Fragment(resource: resource, spec: spec, fixes: fixes.entries ?? [])
+    if findsLinks, node["store"] != nil, let store = evaluator.index.names[evaluator.origin] {
+      fragment.links = evaluator.evaluate("linked_services").elements.compactMap(\.text).map {
+        (service: $0, store: store)
+      }
+    }
+    return fragment
   }
 }

@@ -1,18 +1,20 @@
 import Diagnostics
 import Expressions
+import Parallel
 
-/// The resources of a scan, with the lookups and caches that mappings share.
-final class ResourceIndex {
+/// The resources of a scan, with the lookups and caches that mappings share. Threads can look
+/// up resources at the same time, but not while `names` or the resources change.
+final class ResourceIndex: @unchecked Sendable {
   private(set) var all: [Resource]
   /// The unique name in the spec of each resource that has become a store or service.
   var names: [Int: String] = [:]
   let tree: FileTree
   private var byName: [String: [Int]] = [:]
   private var byKind: [String: [Int]] = [:]
-  private var byValue: [String: [String: [Int]]] = [:]
+  private var byValue = Memo<String, [String: [Int]]>()
   private var neighborhoods = Neighborhoods([])
-  private var syntaxes: [String: Syntax] = [:]
-  private var patterns: [String: Pattern] = [:]
+  private let syntaxes = Memo<String, Result<Syntax, SyntaxError>>()
+  private let patterns = Memo<String, Pattern?>()
 
   init(_ resources: [Resource], tree: FileTree) {
     all = resources
@@ -21,7 +23,7 @@ final class ResourceIndex {
   }
 
   func replace(with resources: [Resource]) {
-    (all, byName, byKind, byValue) = (resources, [:], [:], [:])
+    (all, byName, byKind, byValue) = (resources, [:], [:], Memo())
     neighborhoods = Neighborhoods(resources)
     for (index, resource) in resources.enumerated() {
       byName[Self.key(resource, resource.name), default: []].append(index)
@@ -56,19 +58,20 @@ final class ResourceIndex {
   func find(_ kind: String, path: String, value: Attribute, from origin: Int) -> Attribute {
     let resource = all[origin]
     let key = Self.key(resource, "\(kind)\n\(path)")
-    if byValue[key] == nil {
+    let table = byValue.value(for: key) {
       var table: [String: [Int]] = [:]
+      let steps = Self.steps(path)
       for index in resources(ofKind: kind, from: origin) {
-        for value in Self.values(at: Self.steps(path)[...], in: all[index].attributes) {
+        for value in Self.values(at: steps[...], in: all[index].attributes) {
           guard let text = Self.lookupKey(value), table[text]?.last != index else { continue }
           table[text, default: []].append(index)
         }
       }
-      byValue[key] = table
+      return table
     }
     func lookUp(_ values: [Attribute]) -> [Int] {
       let found = values.compactMap(Self.lookupKey).flatMap { text -> [Int] in
-        let candidates = byValue[key]?[text] ?? []
+        let candidates = table[text] ?? []
         return resource.namespace == nil
           ? candidates : neighborhoods.related(candidates, key: "\(key)\n\(text)", to: resource)
       }
@@ -103,15 +106,13 @@ final class ResourceIndex {
   }
 
   func syntax(of text: String) throws(SyntaxError) -> Syntax {
-    if let syntax = syntaxes[text] { return syntax }
-    let syntax = try Parser.parse(text)
-    syntaxes[text] = syntax
-    return syntax
+    try syntaxes.value(for: text) {
+      Result { () throws(SyntaxError) in try Parser.parse(text) }
+    }.get()
   }
 
   func pattern(_ text: String) -> Pattern? {
-    if patterns[text] == nil { patterns[text] = try? Pattern(text) }
-    return patterns[text]
+    patterns.value(for: text) { try? Pattern(text) }
   }
 
   /// Returns a function that finds consecutive lines of text within a span.
