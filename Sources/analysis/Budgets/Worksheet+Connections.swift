@@ -41,11 +41,12 @@ extension Worksheet {
     if let pooler {
       addPoolerBudgets(of: store, pooler)
     } else if let limit {
+      let surging = connections(to: store, .deploy)
       add(.connections, store, degraded: [.deploy]) { scenario in
-        let (demand, text, _) = connections(to: store, scenario)
+        let current = scenario == .deploy ? surging : connections(to: store, scenario)
+        let (demand, text, _) = current
         // A fix must also hold while a deployment runs old and new instances.
-        let surging = connections(to: store, .deploy)
-        let worst = surging.demand.low > demand.low ? surging : connections(to: store, scenario)
+        let worst = surging.demand.low > demand.low ? surging : current
         let smaller = worst.shrinking(limit.value.high)
         var fix = sentence(smaller.changes + [raising(limit, to: worst.demand.low)])
         if smaller.changes.isEmpty, scenario == .peak,

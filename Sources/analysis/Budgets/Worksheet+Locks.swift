@@ -114,7 +114,6 @@ extension Worksheet {
 
   /// Compares the declared leases and visibility timeouts with the longest that the product accepts.
   func addTimerCap(of store: StoreNode) {
-    guard let cap = model.limit(.longestLock, of: store) else { return }
     var timers: [(time: Estimate?, key: String)] = graph.coordination.filter { $0.store === store }
       .map {
         (Estimate($0.value.lease?.value.timeToLive, "ttl"), "\($0.name).lease")
@@ -127,6 +126,7 @@ extension Worksheet {
         )
       }
     }
+    guard !timers.isEmpty, let cap = model.limit(.longestLock, of: store) else { return }
     add(.timerCap, store) { _ in
       timers.compactMap { time, key in
         // A timer at its cap is valid, so report only timers above it.
