@@ -119,7 +119,15 @@ struct CheckedFixTests {
     }
     let text = try #require(try BuiltIn.starters.map(\.text).first(where: hasSuggestedValue))
     let comment = "#" + String(repeating: "-", count: 999) + "\n"
-    #expect(try !hasSuggestedValue(text + String(repeating: comment, count: 800)))
+    let large = text + String(repeating: comment, count: 800)
+    #expect(try !hasSuggestedValue(large))
+    let explains = try [text, large].map {
+      let report = try Session().analyze([SourceFile(name: "spec", text: $0)]).presented
+      return FindingPresenter(report).all().contains {
+        $0.step.markdown().contains("No value is suggested")
+      }
+    }
+    #expect(explains == [false, true])
   }
 
   @Test func `an operation with many stores or callees gets fewer analyses`() throws {

@@ -70,7 +70,10 @@ struct ResolutionText {
     let lines = alike.flatMap(\.record).map {
       (edit: $0.edit, hasValue: $0.hasValue && failure == nil)
     }
-    let warning = finding.choice != nil && failure?.isSideEffect == true ? failure?.sentence : nil
+    let warning =
+      failure == .notChecked && alike.flatMap(\.record).contains(where: \.hasValue)
+      ? "No value is suggested, because the work limit was reached."
+      : finding.choice != nil && failure?.isSideEffect == true ? failure?.sentence : nil
     let record = [Self.keys(narrowed(lines, to: analysis.causes(of: finding))), warning].compactMap(
       \.self
     ).map { " \($0)" }.joined()
