@@ -135,27 +135,17 @@ let generated = SharedFixture {
   }
 }
 
-/// The advice on the valid specs that `ADVISER_SPECS` names: a folder, or a file with a path on each line.
+/// The advice on the valid specs that `EXTRA_SPECS` names.
 let supplied = SharedFixture { () throws -> [Advised] in
-  guard let source = environment["ADVISER_SPECS"] else { return [] }
-  let isFolder = try URL(filePath: source).resourceValues(forKeys: [.isDirectoryKey]).isDirectory
-  let paths =
-    isFolder == true
-    ? try specPaths(below: source)
-    : try String(contentsOfFile: source, encoding: .utf8).split(separator: "\n").map(String.init)
+  let paths = try extraSpecPaths()
   let specs = try paths.compactMap { path -> Advised? in
     let text = try String(contentsOfFile: path, encoding: .utf8)
     let file = SourceFile(name: path, text: text)
     let isValid = SystemDescription.read(file, uses: .expanding(blueprints)).0 != nil
     return isValid ? try Advised("\(text)\n# \(path)\n") : nil
   }
-  print("\(specs.count) of the \(paths.count) supplied specs are valid.")
+  if !paths.isEmpty { print("\(specs.count) of the \(paths.count) extra specs are valid.") }
   return specs
-}
-
-private func specPaths(below folder: String) throws -> [String] {
-  try FileManager.default.subpathsOfDirectory(atPath: folder).filter { $0.hasSuffix(".yaml") }
-    .sorted().map { "\(folder)/\($0)" }
 }
 
 /// The specs on which a law must hold, with at most `limit` generated ones.

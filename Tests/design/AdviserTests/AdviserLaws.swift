@@ -11,7 +11,7 @@ import YAMLDocument
 @testable import Adviser
 @testable import Design
 
-/// Laws on generated specs, and on those in `ADVISER_SPECS`.
+/// Laws on generated specs, and on those in `EXTRA_SPECS`.
 ///
 /// Each oracle reads the spec's keys, and none of the adviser's traits.
 struct AdviserLaws {

@@ -2,8 +2,10 @@ import Analysis
 import DSDesignKit
 import Design
 import Knowledge
+import Parallel
 import ReportBuilder
 import SystemGraph
+import TestScale
 import Testing
 
 /// The plan ends where the report says, as judged by typing in the printed patches.
@@ -29,29 +31,48 @@ struct PlanLaws {
     Dictionary(analysis.requirements.stated.map { ($0.path, $0.status) }, uniquingKeysWith: max)
   }
 
+  private func checkClaims(_ sample: Sample, _ cases: inout Cases) throws {
+    let report = Report(sample.result.analysis)
+    let steps = FindingPresenter(report).all(atLeast: .medium)
+    guard !steps.isEmpty else { return }
+    let planned = try Sample(report.projection.result.facts.file).result.analysis
+    let open = Set(
+      planned.findings.filter { !$0.isAccepted }.map(\.fingerprint)
+    )
+    for step in steps where step.step.closesAll {
+      cases.expect(
+        open.isDisjoint(with: step.groups.flatMap(\.findings).map(\.fingerprint)),
+        "the step for \(step.first.shortName) leaves a finding open")
+    }
+    cases.expect(results(report.projection.result) == results(planned), "the results differ")
+    let options = report.projection.patches.compactMap(\.fix.finding.choice?.recommendedOption)
+    let relaxed = options.flatMap(\.gives).map(\.rawValue)
+    let before = results(sample.result.analysis)
+    for (path, status) in results(planned) where !path.contains(where: relaxed.contains) {
+      cases.expect(status <= before[path] ?? .notMet, "the plan makes \(path) \(status)")
+    }
+  }
+
   @Test func `a new analysis of the whole plan confirms its claims, and no result is worse`() throws
   {
-    try checkLaw { sample, cases in
-      let report = Report(sample.result.analysis)
-      let steps = FindingPresenter(report).all(atLeast: .medium)
-      guard !steps.isEmpty else { return }
-      let planned = try Sample(report.projection.result.facts.file).result.analysis
-      let open = Set(
-        planned.findings.filter { !$0.isAccepted }.map(\.fingerprint)
-      )
-      for step in steps where step.step.closesAll {
-        cases.expect(
-          open.isDisjoint(with: step.groups.flatMap(\.findings).map(\.fingerprint)),
-          "the step for \(step.first.shortName) leaves a finding open")
-      }
-      cases.expect(results(report.projection.result) == results(planned), "the results differ")
-      let options = report.projection.patches.compactMap(\.fix.finding.choice?.recommendedOption)
-      let relaxed = options.flatMap(\.gives).map(\.rawValue)
-      let before = results(sample.result.analysis)
-      for (path, status) in results(planned) where !path.contains(where: relaxed.contains) {
-        cases.expect(status <= before[path] ?? .notMet, "the plan makes \(path) \(status)")
+    try checkLaw(checkClaims)
+    let outcomes = Chunks.map(try extraSpecPaths(), count: 256, smallest: 2) { paths in
+      paths.map { path in
+        Result {
+          var cases = Cases()
+          // An invalid spec has no plan, and one without stores gets advice instead.
+          if let sample = try? Sample(SourceFile.contents(ofFile: path)),
+            !Proposal.isNeeded(for: sample.result.analysis)
+          {
+            try checkClaims(sample, &cases)
+          }
+          return (count: cases.count, violations: cases.violations.map { "\(path): \($0.text)" })
+        }
       }
     }
+    let extra = try outcomes.joined().map { try $0.get() }
+    if !extra.isEmpty { print("\(extra.count { $0.count > 0 }) extra specs have a plan.") }
+    #expect(extra.flatMap(\.violations) == [])
   }
 
   @Test
