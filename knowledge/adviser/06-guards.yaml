@@ -456,6 +456,10 @@
             **In {subject}, store the sender's message ID with the effect,** and acknowledge after the commit. Messages arrive out of
             order: ignore one that is older than the stored state, and keep one that is early. One can also be lost, so reconcile with the
             sender.
+        - if: size(operation.key_scope) > 0
+          say: >-
+            **In {subject}, derive the idempotency key from the row of {operation.key_scope},** and store it under a unique constraint in
+            the first commit. Another request or event about that row then repeats nothing.
         - if: operation.trigger == 'message' && size(operation.steps) > 0
           say: "**In {subject}, key the pending record by the event's ID,** so that a redelivery resumes it."
         - if: operation.trigger == 'message'

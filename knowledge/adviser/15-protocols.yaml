@@ -88,6 +88,9 @@
       means: The ID under which it is recorded, if the callee can recognize one.
       type: word
       is: "call.purpose == 'participant' || call.outcome in ['same-key', 'look-up'] ? 'request-id' : ''"
+    shares_key:
+      means: It passes on the key that its operation declares for each row of an item.
+      is: call.key != '' && size(call.operation.key_scope) > 0 && call in call.operation.direct_calls
 
 - note: broker
   subject: system
@@ -153,8 +156,8 @@
                 idempotent: "{each.purpose == 'command' ? 'true' : ''}"
                 lookup: "{each.purpose == 'read' && each.needs_step ? 'true' : ''}"
                 idempotency_key:
-                  name: "{each.key}"
-                  per: "{each.key != '' && size(operation.keyed_rows) > 0 && each in operation.direct_calls ? dyn(operation.keyed_rows[0]) : dyn('')}"
+                  name: "{each.shares_key ? dyn(operation.idempotency_keys[0]) : dyn(each.key)}"
+                  per: "{each.shares_key ? dyn(operation.key_scope[0]) : each.key != '' && size(operation.keyed_rows) > 0 && each in operation.direct_calls ? dyn(operation.keyed_rows[0]) : dyn('')}"
                 on_timeout: "{each.on_timeout}"
     - if: size(operation.queued_steps) > 0
       set:

@@ -53,6 +53,27 @@ struct SpecWriterTests {
     #expect(spec.advice.unstatedFindings(in: try analysis(of: spec.written())).map(\.rule.id) == [])
   }
 
+  @Test(arguments: [("orders", "order-id", "orders"), ("message", "request-id", nil)])
+  func aCallKeepsTheKeyThatIsDeclaredForEachRow(scope: String, name: String, entity: String?) throws
+  {
+    let spec = try Advised(
+      """
+      dsdesign: 1
+      system: Billing
+      services: {cards: {external: true, idempotency_keys: true}}
+      data: {orders: {class: order}, invoices: {class: order}}
+      operations:
+        place: {writes: [orders], publishes: [Placed]}
+        bill: {consumes: [Placed], calls: [cards], writes: [invoices], idempotency_key: {name: order-id, per: \(scope)}}
+      """)
+    let written = try spec.written()
+    let steps = try #require(written.graph.operation("bill")).plan.steps
+    try #require(steps.count > 1, "the call has a step of its own")
+    let key = try #require(steps[0].key)
+    #expect(key.name.value == name && key.entity?.value == entity)
+    #expect(spec.advice.unstatedFindings(in: try analysis(of: written)).map(\.rule.id) == [])
+  }
+
   @Test func aProtocolThatLostAStepHasAnUnstatedFinding() throws {
     let spec = try Advised(Self.events)
     let broken = try Advised(spec.written().text.replacing("via: outbox", with: "via: dual-write"))

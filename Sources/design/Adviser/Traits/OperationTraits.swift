@@ -151,6 +151,9 @@ extension Lowering {
     .names("idempotency_keys", "Its declared key, if any.", from: "operations.*.idempotency_key") {
       [$0.plan.idempotencyKey.value].compactMap(\.self)
     },
+    .list(.item, "key_scope", "The item for whose rows its declared key stays the same, if any.") {
+      $1.items([$0.value.key?.value.entity?.value].compactMap(\.self).compactMap($1.graph.item))
+    },
     .flag("idempotent", "It is declared safe to repeat.", from: "operations.*.idempotent") {
       $0.value.idempotent?.value == true
     },
