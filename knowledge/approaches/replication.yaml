@@ -199,8 +199,8 @@ options:
     excluded:
       - if: "!is_synchronous && size(lossless_writers) > 0"
         why: >-
-          {names(lossless_writers)} must not lose data, but replication silently falls back to asynchronous after the
-          timeout.
+          {names(lossless_writers)} must not lose data, but semi-synchronous replication, as in MySQL, silently falls back
+          to asynchronous after a timeout.
         sources: [{cite: mysql-semi}]
       - if: size(final_writers) > 0
         why: >-
