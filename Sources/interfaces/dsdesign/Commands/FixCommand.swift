@@ -20,7 +20,7 @@ struct FixCommand: ParsableCommand {
       valueName: "file-or-finding"), completion: .specs)
   var arguments: [String] = []
 
-  @Flag(help: "Also apply the fixes that change the design, except those of findings to verify.")
+  @Flag(help: "Also apply the model checker's design changes, except for findings to verify.")
   var all = false
 
   @Flag(help: "Print the changes as a patch, and write nothing.")
