@@ -227,13 +227,14 @@ if !tested.isEmpty {
 /// These dominate the run time of an analysis and of the tests.
 let hotModules: Set = [
   "Diagnostics", "Parallel", "YAMLDocument", "JSONDocument", "Expressions", "Consistency",
-  "Quantities", "ModelChecking", "Simulation", "SystemModel", "Knowledge", "SystemGraph",
-  "FactDefinitions", "Verification", "Analysis", "Postgres", "ProtocolModel", "ProtocolTesting",
+  "Quantities", "ModelChecking", "ReferenceAlgorithms", "Simulation", "Benchmarks", "SystemModel",
+  "Knowledge", "SystemGraph", "FactDefinitions", "Verification", "Analysis", "Postgres",
+  "ProtocolModel", "ProtocolTesting",
 ]
 /// Users wait for these in `bench`, `check`, `scan` and the reports, but the tests do not.
 let warmModules: Set = [
-  "TextFormatting", "Markup", "Checkers", "ReferenceAlgorithms", "Benchmarks", "Blueprints",
-  "Deployments", "Evidence", "Adviser", "Design", "ReportBuilder",
+  "TextFormatting", "Markup", "Checkers", "Blueprints", "Deployments", "Evidence", "Adviser",
+  "Design", "ReportBuilder",
 ]
 /// Only these have the tight loops that repay LLVM's passes. The others gain mostly from
 /// specialized generics.

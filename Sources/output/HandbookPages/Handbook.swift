@@ -16,7 +16,7 @@ import TextFormatting
 import Verification
 
 /// Renders the knowledge base as pages for `dsdesign explain ID`.
-package struct Handbook {
+package struct Handbook: Sendable {
   package let knowledge: KnowledgeBase
   let tables: Once<Tables?>
   /// The table of each benchmark on the sample system, as Markdown.

@@ -8,7 +8,7 @@ import Testing
 @testable import HandbookPages
 
 @Suite struct HandbookArticleTests {
-  private let handbook = Handbook(Sample.knowledge)
+  private let handbook = Sample.handbook
   private let articles = Sample.knowledge.articles
 
   private func text(_ path: String) throws -> String {

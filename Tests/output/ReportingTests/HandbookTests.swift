@@ -4,7 +4,7 @@ import Testing
 @testable import ReportBuilder
 
 @Suite struct HandbookTests {
-  private let handbook = Handbook(Sample.knowledge)
+  private let handbook = Sample.handbook
 
   @Test func `every ID has a page`() {
     for id in handbook.ids {

@@ -3,6 +3,7 @@ import Analysis
 import DesignReview
 import Diagnostics
 import Foundation
+import HandbookPages
 import JSONDocument
 import Knowledge
 import Markup
@@ -36,6 +37,9 @@ enum Sample {
 
   /// The knowledge with its examples.
   static let knowledge = KnowledgeBase.load(sources, schema: FactTypes.schema).0
+
+  /// Shared, because a handbook runs each of its benchmarks once.
+  static let handbook = Handbook(knowledge)
 
   /// The knowledge as the executable loads it. Tables in other files count as the user's own.
   private static let builtIn = KnowledgeBase.load(
