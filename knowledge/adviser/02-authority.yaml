@@ -637,7 +637,20 @@
                 replication: async
                 guarantees: {local_reads: "true"}
         - regions: "item == item.group.items[0] ? item.group.regions : []"
+          if: item.group.loss > 0.0 || !item.group.has_loss_limit
           add: {stores: {"+{item.group.items[0]}-db": {replicas: [{place: "{each}", role: leader}]}}}
+        # Only `data_loss: none` depends on the standbys.
+        - regions: "item == item.group.items[0] ? item.group.regions : []"
+          if: item.group.loss == 0.0 && item.group.has_loss_limit
+          add:
+            stores:
+              "+{item.group.items[0]}-db":
+                replicas:
+                  - {place: "{each.voting_places[0]}", role: leader}
+                  - "{cycle(each.voting_places, 3.0)[1]}"
+                  - "{cycle(each.voting_places, 3.0)[2]}"
+        - if: item.group.loss == 0.0 && item.group.has_loss_limit
+          set: {stores: {"+{item.group.items[0]}-db": {guarantees: {quorum: {write: "2"}}}}}
         - set: {data: {"{item}": {written_in: "{item.group.regions}"}}}
       admits: [multi-leader-loses-unsent-writes, no-loss-while-cut-off, {data-loss-not-met: item.loss > 0.0 && item.loss < system.outage}]
       sources: [{cite: klep17}, {cite: shapiro11}]

@@ -353,7 +353,8 @@ package final class StoreNode: ComponentNode, @unchecked Sendable {
   /// asynchronously.
   package var hasLeaderPerRegion: Bool {
     provided.has(.multiWriter) && provided[.replication] == "async"
-      && (provided.has(.spansZones) || nodes.nodes.count == nodes.regions.count)
+      && (provided.has(.spansZones) || nodes.nodes.count == nodes.regions.count
+        || product == nil && provided[.quorumCopies] != nil)
   }
 }
 

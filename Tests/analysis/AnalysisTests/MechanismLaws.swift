@@ -124,4 +124,32 @@ struct MechanismLaws {
       #expect(met == Set(possible.filter(\.value).keys))
     }
   }
+
+  /// The first zone of each region has its leader, and the others have its standbys.
+  @Test(arguments: [["a"], ["a", "a"], ["a", "b"], ["a", "a", "b"], ["a", "b", "c"]], [1, 2])
+  func `a leader in each region keeps a write only if a standby outlives the failure`(
+    zones: [String], write: Int
+  ) throws {
+    let replicas = ["eu", "us"].flatMap { region in
+      zones.enumerated().map { "{place: \(region)/\($1)\($0 == 0 ? ", role: leader" : "")}" }
+    }
+    let operations = ["node", "zone", "region"].map {
+      "\($0): {writes: value, requirements: {survive: \($0), data_loss: none}}"
+    }
+    let analysis = try analyze(
+      """
+      topology: {regions: {eu: {zones: [a, b, c]}, us: {zones: [a, b, c]}}}
+      stores:
+        db: {product: sql, replication: async, replicas: [\(replicas.joined(separator: ", "))], guarantees: {quorum: {write: \(write)}}}
+      data: {value: {store: db, conflict: merge, written_in: [eu, us]}}
+      operations: {\(operations.joined(separator: ", "))}
+      """, with: ProjectKnowledge.base)
+    let kept = Set(
+      analysis.requirements.stated.filter { $0.kind == .dataLoss && $0.status == .met }
+        .flatMap { $0.results.map(\.subject.name) })
+    let hasStandby = write > 1 && zones.count > 1
+    let isSpread = zones.count { $0 == zones[0] } == 1
+    #expect(kept.isSubset(of: !hasStandby ? [] : isSpread ? ["node", "zone"] : ["node"]))
+    if hasStandby, isSpread { #expect(kept == ["node", "zone"]) }
+  }
 }

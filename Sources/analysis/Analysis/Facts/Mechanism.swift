@@ -83,6 +83,7 @@ struct Mechanism {
       assume(.multiWriter, "true")
       assume(.minorityWrites, "accept")
       assume(.compareAndSet, "false")
+      if let size = regionalGroupSize { assume(.quorumCopies, "\(size)") }
     default: deriveFromLeader()
     }
   }
@@ -139,6 +140,19 @@ struct Mechanism {
     return !isDivided || store.models(.writes)?.implies(.linearizable) != true
   }
 
+  /// The number of replicas in each region, if each has one leader whose commits wait for a standby in
+  /// another of its zones.
+  private var regionalGroupSize: Int? {
+    guard store.product == nil, let write = store.count(.writeQuorum), write > 1 else { return nil }
+    let groups = Dictionary(grouping: store.nodes.holders, by: \.place.region).values
+    let fits = groups.allSatisfy { group in
+      let zones = Dictionary(grouping: group.compactMap(\.place.zone)) { $0 }.values
+      return group.count >= write && group.count { $0.role == .leader } == 1
+        && zones.allSatisfy { $0.count < write }
+    }
+    return fits && Set(groups.map(\.count)).count == 1 ? groups.first?.count : nil
+  }
+
   private func provide(_ models: String, for facts: ProvidedFact...) {
     for fact in facts { assume(fact, models) }
   }
@@ -161,6 +175,8 @@ struct Mechanism {
     let promotesAny = store.nodes.nodes.count > 1 && declared.failsOver?.value == .anyReplica
     switch replication {
     case nil: return nil
+    case "async" where hasSeveralLeaders && regionalGroupSize != nil && !promotesAny:
+      return [nil, "each-write"].contains(flush) ? "no" : "power-loss"
     case "async", "semi-sync": return "failover"
     case "none":
       if store.nodes.nodes.count > 1, store.provided[.failsOver] == "any-replica" {
