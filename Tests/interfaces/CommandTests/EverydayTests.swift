@@ -66,6 +66,18 @@ import Testing
     #expect(try run("analyze a/b --no-config", in: folder).code == 0)
   }
 
+  @Test(arguments: ["analyze", "validate", "review", "checklist --list", "query system.name"])
+  func `the configured spec takes precedence over the default file`(command: String) throws {
+    let folder = try folder([
+      "system.yaml": "not: [a spec", "other.yaml": Self.system + Self.operations,
+      "system.checklist.yaml": "[",
+      ".dsdesign.yaml": "spec: other.yaml\n",
+    ])
+    let (outcome, named) = try (run(command, in: folder), run("validate system.yaml", in: folder))
+    #expect(outcome.code == 0, "\(outcome.errors)")
+    #expect(named.code == 2)
+  }
+
   @Test(arguments: [
     ("failon: high", "did you mean 'fail_on'?"), ("fail_on: hihg", "did you mean 'high'?"),
     ("ignore: [ack-write-los]", ".dsdesign.yaml:1:10: error: unknown rule"),

@@ -34,7 +34,7 @@ struct CheckedSpec {
   private let session: Session
 
   /// Reads and analyzes a spec. If `isWritable` is false, its files are protected from being overwritten.
-  init(_ path: String, isWritable: Bool, today: String, common: CommonOptions)
+  init(_ path: String?, isWritable: Bool, today: String, common: CommonOptions)
     throws(DiagnosticError)
   {
     let (files, configuration) = try common.spec(path, forUpdate: isWritable)

@@ -40,9 +40,10 @@ struct ChecklistCommand: ParsableCommand {
 
   enum Format: String, CaseIterable, ExpressibleByArgument { case markdown, json }
 
-  @Argument(
-    help: "The spec file; '-' reads standard input and requires --list or --non-interactive.")
-  var file = Files.defaultSpecPath
+  @Argument(help: .spec(standardInput: " and requires --list or --non-interactive"))
+  var path: String?
+
+  var file: String { common.name(ofSpec: path) }
 
   @Flag(help: "Print the questions with their IDs and answers, without prompting.")
   var list = false
@@ -98,7 +99,7 @@ struct ChecklistCommand: ParsableCommand {
     common.apply()
     let today = dateOption.today ?? ReportDate.today()
     let isOnTerminal = !skipsPrompts && isatty(0) == 1 && isatty(1) == 1
-    let spec = try CheckedSpec(file, isWritable: isOnTerminal, today: today, common: common)
+    let spec = try CheckedSpec(path, isWritable: isOnTerminal, today: today, common: common)
     let ids = spec.checklist.items.map(\.item.id)
     if let item, !ids.contains(item) {
       throw DiagnosticError(

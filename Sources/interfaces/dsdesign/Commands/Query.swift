@@ -54,8 +54,8 @@ struct Query: ParsableCommand {
     if self.expression == nil, isPath {
       throw ValidationError("query takes a spec file and an expression")
     }
-    let (path, expression) =
-      self.expression.map { (self.file, $0) } ?? (Files.defaultSpecPath, self.file)
+    let (path, expression): (String?, String) =
+      self.expression.map { (self.file, $0) } ?? (nil, self.file)
     let (sources, configuration) = try common.spec(path)
     let (facts, knowledge, warnings) = try common.session(configuration).facts(of: sources)
     Terminal.report(warnings)

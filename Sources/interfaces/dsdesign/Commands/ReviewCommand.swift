@@ -28,8 +28,10 @@ struct ReviewCommand: ParsableCommand {
       docs/reference/templates.md for the variables available to custom templates.
       """)
 
-  @Argument(help: "The spec file; '-' reads standard input.", completion: .specs)
-  var file = Files.defaultSpecPath
+  @Argument(help: .spec(), completion: .specs)
+  var path: String?
+
+  var file: String { common.name(ofSpec: path) }
 
   @Argument(help: "The specs of the alternatives that were considered.", completion: .specs)
   var alternatives: [String] = []
@@ -93,7 +95,7 @@ struct ReviewCommand: ParsableCommand {
     }
     let date = try ReportDate.date(dateOption.today)
     let options = AnalysisOptions(today: date, seed: seed)
-    let result = try common.analyze(file, options: options, withChecklist: true)
+    let result = try common.analyze(path, options: options, withChecklist: true)
     let compared = try compare(result, options)
     var report = result.presented
     report.evidence = EvidenceSource(report).comparisons(evidence, timings: try timings.read())

@@ -15,8 +15,10 @@ struct SimulateRun: ParsableCommand {
   enum Trace: String, CaseIterable, ExpressibleByArgument { case text, json }
   enum Format: String, CaseIterable, ExpressibleByArgument { case text, json }
 
-  @Argument(help: "The spec file; '-' reads standard input.", completion: .specs)
-  var file = Files.defaultSpecPath
+  @Argument(help: .spec(), completion: .specs)
+  var path: String?
+
+  var file: String { common.name(ofSpec: path) }
 
   @Option(
     help: ArgumentHelp("The operation whose protocol to simulate.", valueName: "name"),
@@ -87,7 +89,7 @@ struct SimulateRun: ParsableCommand {
 
   func run() throws {
     common.apply()
-    let analysis = try EvidenceSource(common.analyze(file).analysis).simulated
+    let analysis = try EvidenceSource(common.analyze(path).analysis).simulated
     if let replay { return try self.replay(replay, analysis) }
     let target = try target(analysis)
     let builder = RunBuilder(analysis)

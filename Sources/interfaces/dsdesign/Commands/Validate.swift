@@ -13,8 +13,10 @@ struct Validate: ParsableCommand {
     abstract: "Validates specs and reports every problem in them.")
 
   @Argument(
-    help: "The specs, each a file or a directory; '-' reads standard input.", completion: .specs)
-  var files = [Files.defaultSpecPath]
+    help:
+      "The specs, each a file or a directory; '-' reads standard input. Defaults to the configured spec, or else system.yaml.",
+    completion: .specs)
+  var files: [String] = []
 
   @OptionGroup var common: CommonOptions
 
@@ -22,7 +24,7 @@ struct Validate: ParsableCommand {
     common.apply()
     var problems: [Diagnostic] = []
     var verdicts = ""
-    for path in files {
+    for path in files.isEmpty ? [nil] : files.map(Optional.some) {
       do throws(DiagnosticError) {
         let (found, verdict) = try check(path)
         problems += found
@@ -37,7 +39,7 @@ struct Validate: ParsableCommand {
   }
 
   /// Returns all diagnostics in source order and, if there are no errors, a one-line summary.
-  private func check(_ path: String) throws(DiagnosticError) -> ([Diagnostic], String?) {
+  private func check(_ path: String?) throws(DiagnosticError) -> ([Diagnostic], String?) {
     let (sources, configuration) = try common.spec(path)
     let session = try common.session(configuration)
     let validation = try session.validate(sources)

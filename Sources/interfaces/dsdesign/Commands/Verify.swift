@@ -15,8 +15,8 @@ struct Verify: ParsableCommand {
 
   enum Format: String, CaseIterable, ExpressibleByArgument { case text, json }
 
-  @Argument(help: "The spec file; '-' reads standard input.", completion: .specs)
-  var file = Files.defaultSpecPath
+  @Argument(help: .spec(), completion: .specs)
+  var path: String?
 
   @Option(help: "Output format: text or json.")
   var format = Format.text
@@ -36,7 +36,7 @@ struct Verify: ParsableCommand {
 
   func run() throws {
     common.apply()
-    let (sources, configuration) = try common.spec(file)
+    let (sources, configuration) = try common.spec(path)
     let (report, warnings) = try common.session(configuration).verify(
       sources, stateLimit: stateLimit)
     Terminal.report(warnings)
