@@ -23,6 +23,9 @@ package struct TopologyLayout: Sendable {
   }
 
   package struct Zone: Sendable {
+    /// The name of the group for a region's components that have no zone.
+    package static let unspecified = "no zone specified"
+
     /// The zone's name; empty if the region has no zones.
     package let name: String
     package let items: [Item]

@@ -28,6 +28,11 @@ import Testing
       partials: Sample.partials())
   }
 
+  @Test func `the topology's description counts no group without a zone`() throws {
+    let page = try Self.review(Sample.starter("order-platform"))
+    #expect(page.contains("no zone specified") && page.contains("eu-west with 3 zones"))
+  }
+
   @Test(arguments: Sample.starters)
   func `a page is well formed and has landmarks and named charts`(
     _ starter: String

@@ -68,8 +68,9 @@ struct TopologyFigure {
   private func summary(_ regions: [TopologyLayout.Region]) -> String {
     let places = regions.map { region in
       let stores = Set(region.zones.flatMap(\.items).filter(\.isStore).map(\.name)).count
+      let zones = region.zones.count { !["", TopologyLayout.Zone.unspecified].contains($0.name) }
       return
-        "\(region.name) with \(Phrasing.count(region.zones.count { $0.name != "" }, "zone")) and \(Phrasing.count(stores, "store"))"
+        "\(region.name) with \(Phrasing.count(zones, "zone")) and \(Phrasing.count(stores, "store"))"
     }
     return "A map of the regions and their zones: \(Phrasing.joined(places))."
   }

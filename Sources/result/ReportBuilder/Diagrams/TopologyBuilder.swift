@@ -58,7 +58,7 @@ struct TopologyBuilder {
         Zone(name: $0, items: items(at: Place(region: region.name, zone: $0)))
       }
       let whole = Zone(
-        name: zones.isEmpty ? "" : "no zone specified", items: items(at: Place(region: region.name))
+        name: zones.isEmpty ? "" : Zone.unspecified, items: items(at: Place(region: region.name))
       )
       return Region(
         name: region.name, zones: whole.items.isEmpty && !zones.isEmpty ? zones : [whole] + zones)
