@@ -76,7 +76,10 @@
     partition: A client that cannot reach the system gets a timeout, and must treat the outcome as unknown.
     leader: No leader is replaced. A failed process restarts, and its requests fail meanwhile.
     lost-message: The caller times out without knowing the outcome. It may retry only what is safe to repeat.
-    duplicate: No operation is stated to be repeated. Give a write an idempotency key before you add a retry.
+    duplicate:
+      - if: system.operations.exists(o, !o.designed)
+        say: Each blueprint states which repeats it recognizes. Give any other write an idempotency key before you add a retry.
+      - say: No operation is stated to be repeated. Give a write an idempotency key before you add a retry.
     slow-node: Give each call a timeout, so that a slow node cannot hold its callers.
     clock-drift: No decision orders anything by wall clocks. Measure each timeout on a monotonic clock.
     new-node: A new node copies the current state, and serves requests only once it has caught up.
