@@ -34,7 +34,7 @@ final class PseudoTerminal {
   }
 
   deinit {
-    if status == nil {
+    if status == nil, process > 0 {
       kill(process, SIGKILL)
       waitpid(process, nil, 0)
     }
