@@ -161,6 +161,13 @@ struct AdviceCases {
         set: {writes: [limits], from: [us]}
       """),
     spec(
+      regions: threeRegions,
+      """
+      requirements: {survive: zone, data_loss: none}
+      data: {lists: {type: set, conflict: merge}}
+      operations: {edit: {writes: [lists], requirements: {on_partition: continue}}}
+      """),
+    spec(
       "data: {rows: {states: [open, closed]}}\noperations: {edit: {writes: {rows: {from: open}}}}"),
   ]
 

@@ -42,6 +42,25 @@ struct ProductChoiceTests {
     #expect(target.analysis.needs.values.allSatisfy { $0.holds })
   }
 
+  @Test(arguments: [2, 3, 5], ["none", "1m"])
+  func `the nodes of one region do not depend on the number of regions`(count: Int, loss: String)
+    throws
+  {
+    let regions = (1...count).map { "r\($0)" }
+    let design = try target(
+      """
+      dsdesign: 1
+      system: Lists
+      topology: {regions: {\(regions.map { "\($0): {zones: [a, b, c]}" }.joined(separator: ", "))}}
+      requirements: {survive: zone, data_loss: \(loss)}
+      data: {lists: {type: set, conflict: merge}}
+      operations:
+        edit: {from: [\(regions.joined(separator: ", "))], writes: [lists], requirements: {on_partition: continue}}
+      """)
+    #expect(uses("cassandra", design))
+    #expect(design.analysis.facts.graph.stores.map(\.nodes.nodes.count) == [3 * count])
+  }
+
   @Test(arguments: ["mysql", "mongodb", "dynamodb"], [true, false])
   func `a required or declared product is kept`(product: String, isDeclared: Bool) throws {
     let proposal = try proposal(

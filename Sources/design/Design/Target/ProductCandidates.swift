@@ -176,7 +176,8 @@ struct ProductCandidates {
     let witness = store.nodes.regions.first { !regions.contains($0) }
     let hasWitness = layout.offering.has(.witness)
     let needsThird = layout.shape.fewestRegions > regions.count && !hasWitness
-    let voters = store.nodes.voters.count / (store.value.per == nil ? 1 : regions.count)
+    let hasRegionalGroups = store.value.per != nil || store.hasLeaderPerRegion
+    let voters = store.nodes.voters.count / (hasRegionalGroups ? regions.count : 1)
     return layout.replicas(
       in: regions + (needsThird ? [witness].compactMap(\.self) : []),
       witness: hasWitness ? witness : nil,
