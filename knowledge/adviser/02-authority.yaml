@@ -626,6 +626,7 @@
       cost: Regions disagree about {subject} until they have exchanged writes, so no limit or uniqueness can be enforced there.
       failures:
         partition: Each region keeps writing {subject}, and they converge afterward.
+        leader: The region's standby of {subject} takes over. Other regions keep writing.
         lost-message: The receiving region resumes from its last position, and ignores what it already has.
         new-node: It copies a snapshot, and replays each region's log before it serves.
       test: Write the same item on both sides of a partition, heal it, and compare the replicas.

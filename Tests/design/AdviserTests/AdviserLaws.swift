@@ -201,6 +201,18 @@ struct AdviserLaws {
     }
   }
 
+  /// Otherwise the report falls back on the general answer, that no leader is replaced.
+  @Test func aLeaderThatIsReplacedHasAnAnswerForItsFailure() throws {
+    expectLaw(on: try lawSpecs()) { spec in
+      spec.all("leader-heartbeats").filter { detection in
+        let related = spec.advice.decisions.filter {
+          !$0.isAboutSystem && $0.items.contains(where: detection.items.contains)
+        }
+        return spec.advice.passages(of: related) { [$0.choice.failures[.leader]] }.isEmpty
+      }.map(\.id)
+    }
+  }
+
   @Test func timersFitTheStatedTargets() throws {
     for spec in try lawSpecs() {
       func check(_ decision: Decision, takes time: Double) throws {
