@@ -835,15 +835,25 @@
   category: ack-write-loss
   severity: high
   for: store
+  let:
+    waits_for_a_standby: known(store.write_quorum) && store.write_quorum > 1
+    in_two_zones: >-
+      known(store.commits_across_zones) && store.commits_across_zones ||
+      waits_for_a_standby && known(store.largest_zone_voters) && store.write_quorum > store.largest_zone_voters
+    # A copy in the same region is enough for a writer that must survive only a zone or a node.
+    exposed_writers: >-
+      store.durable_writers.filter(o, o.must_survive_disaster ||
+      !(in_two_zones || waits_for_a_standby && o.requirements.survive == 'node'))
   when:
     - store.role in ['source-of-truth', 'broker', 'blob']
     - store.region_count > 1
     - store.multi_writer && store.replication == 'async'
     - store.keeps_what_must_last
+    - size(exposed_writers) > 0
   failure: region
   message: >-
     Each region of {store.name} acknowledges writes without waiting for another region. If a region is lost, so are its
-    most recent writes, but {names(store.durable_writers)} must not lose data.
+    most recent writes, but {names(exposed_writers)} must not lose data.
   why: Cross-region replication is asynchronous. Until a write reaches another region, it exists in only one.
   instead:
     - if:
@@ -853,7 +863,7 @@
         Relax `data_loss`. A write cannot both wait for a
         second region and succeed during a partition.
       decision: how many seconds of writes a region outage may lose
-      record: "operations.{store.durable_writers}.requirements.data_loss: 5s"
+      record: "operations.{exposed_writers}.requirements.data_loss: 5s"
     - say: >-
         For this data, use a mode or store that acknowledges writes only once two regions have them. This costs a
         cross-region round trip, and a partitioned region rejects writes. Alternatively, set `data_loss` to the number
@@ -870,8 +880,14 @@
     caught:
       - {topology: {regions: {east: {zones: [a, b]}, west: {zones: [a, b]}}}, stores: {orders: {product: dynamodb, replicas: [east/a, west/a]}}, data: {order: {store: orders}}, operations: {place-order: {writes: [order], requirements: {data_loss: none}}}}
       - {topology: {regions: {east: {zones: [a, b]}, west: {zones: [a, b]}}}, stores: {orders: {product: dynamodb, settings: {global_tables: MREC, ConsistentRead: true}, replicas: [east/a, east/b, west/a]}}, data: {order: {store: orders}}, operations: {place-order: {writes: [order], requirements: {data_loss: none}}}}
+      - {topology: {regions: {east: {zones: [a, b]}, west: {zones: [a, b]}}}, stores: {orders: {product: sql, replication: async, replicas: [{place: east/a, role: leader}, east/b, {place: west/a, role: leader}, west/b]}}, data: {order: {class: order, store: orders}}, operations: {place-order: {writes: [order], requirements: {survive: zone}}}}
+      - {topology: {regions: {east: {zones: [a, b]}, west: {zones: [a, b]}}}, stores: {orders: {product: sql, replication: async, guarantees: {quorum: {write: 2}}, replicas: [{place: east/a, role: leader}, east/a, {place: west/a, role: leader}, west/a]}}, data: {order: {class: order, store: orders}}, operations: {place-order: {writes: [order], requirements: {survive: zone}}}}
+      - {topology: {regions: {east: {zones: [a, b]}, west: {zones: [a, b]}}}, stores: {orders: {product: sql, replication: async, guarantees: {quorum: {write: 2}}, replicas: [{place: east/a, role: leader}, east/b, {place: west/a, role: leader}, west/b]}}, data: {order: {class: order, store: orders}}, operations: {place-order: {writes: [order], requirements: {survive: region}}}}
     allowed:
       - {topology: {regions: {east: {zones: [a, b, c]}, west: {zones: [a, b, c]}}}, stores: {orders: {product: cassandra, settings: {write_consistency: LOCAL_QUORUM}, replicas: [east/a, east/b, east/c, west/a, west/b, west/c]}}, data: {order: {store: orders}}, operations: {place-order: {writes: [order], requirements: {data_loss: none}}}}
+      - {topology: {regions: {east: {zones: [a, b]}, west: {zones: [a, b]}}}, stores: {orders: {product: sql, replication: async, guarantees: {quorum: {write: 2}}, replicas: [{place: east/a, role: leader}, east/b, {place: west/a, role: leader}, west/b]}}, data: {order: {class: order, store: orders}}, operations: {place-order: {writes: [order], requirements: {survive: zone, data_loss: none}}}}
+      - {topology: {regions: {east: {zones: [a, b]}, west: {zones: [a, b]}}}, stores: {orders: {product: sql, replication: async, guarantees: {quorum: {write: 2}}, replicas: [{place: east/a, role: leader}, east/a, {place: west/a, role: leader}, west/a]}}, data: {order: {class: order, store: orders}}, operations: {place-order: {writes: [order], requirements: {survive: node, data_loss: none}}}}
+      - {topology: {regions: {east: {zones: [a, b]}, west: {zones: [a, b]}}}, stores: {orders: {product: dynamodb, replicas: [east, west]}}, data: {order: {class: order, store: orders}}, operations: {place-order: {writes: [order], requirements: {survive: zone, data_loss: none}}}}
       - {topology: {regions: {east: {zones: [a, b, c]}, west: {zones: [a, b, c]}}}, stores: {orders: {product: cassandra, settings: {write_consistency: QUORUM}, replicas: [east/a, east/b, east/c, west/a, west/b, west/c]}}, data: {order: {store: orders}}, operations: {place-order: {writes: [order], requirements: {data_loss: none}}}}
       - {topology: {regions: {east: {zones: [a, b]}, west: {zones: [a, b]}, north: {zones: [a]}}}, stores: {orders: {product: dynamodb, settings: {global_tables: MRSC}, replicas: [east/a, west/a, north/a]}}, data: {order: {store: orders}}, operations: {place-order: {writes: [order], requirements: {data_loss: none}}}}
       - {topology: {regions: {east: {zones: [a, b]}, west: {zones: [a, b]}}}, stores: {orders: {product: dynamodb, replicas: [east/a, west/a]}}, data: {order: {store: orders}}, operations: {place-order: {writes: [order], requirements: {data_loss: 5s}}}}
