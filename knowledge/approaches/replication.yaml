@@ -29,6 +29,8 @@ let:
     store.loses_acknowledged != 'no' && known(store.copies) && store.copies > 1
   is_synchronous: store.replication in ['sync', 'raft', 'paxos', 'bft']
   chooses_copies: store.waits_for in ['in-sync-set', 'write-set']
+  # A store without a leader, or one that chooses its copies, has no semi-synchronous mode to consider.
+  could_be_semi_synchronous: store.replication == 'semi-sync' || !store.multi_writer && !chooses_copies
   # If a failover manager maintains the standby list, configure the manager instead.
   names_its_standbys: "'synchronous_standby_names' in store.settings && !('synchronous_mode' in store.settings)"
   syncs_itself: chooses_copies && known(store.replication) && store.replication != 'async'
@@ -197,12 +199,12 @@ options:
     title: Semi-synchronous replication
     summary: A commit waits until one standby has received it. After a timeout, it completes without the standby.
     excluded:
-      - if: "!is_synchronous && size(lossless_writers) > 0"
+      - if: could_be_semi_synchronous && !is_synchronous && size(lossless_writers) > 0
         why: >-
           {names(lossless_writers)} must not lose data, but semi-synchronous replication, as in MySQL, silently falls back
           to asynchronous after a timeout.
         sources: [{cite: mysql-semi}]
-      - if: size(final_writers) > 0
+      - if: could_be_semi_synchronous && size(final_writers) > 0
         why: >-
           Changes made by {names(final_writers)} must stay visible to all clients, but after the timeout, a promotion
           can roll back acknowledged writes.
