@@ -132,7 +132,11 @@ struct StoreDescription {
     guard scheme.hasLeader, !isWriteSet else {
       let acceptsAnywhere =
         !scheme.hasLeader && scheme.replication != nil && !access.write.waitsForAll
-      let writers = acceptsAnywhere ? ", and any of them accepts a write" : ""
+      let hasStandbys = store.hasLeaderPerRegion && holders.count > store.nodes.regions.count
+      let writers =
+        hasStandbys
+        ? ", with a leader in each region"
+        : acceptsAnywhere ? ", and any of them accepts a write" : ""
       return "\(name) \(keeps) \(copies) replicas of each item \(location(holders))\(writers)."
     }
     guard !hasLeaderPerShard,
